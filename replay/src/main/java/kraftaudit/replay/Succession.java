@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -54,6 +56,8 @@ final class Succession {
     private final boolean changing;
     private final List<Standing> possible = new ArrayList<>();
     private final List<Standing> winners = new ArrayList<>();
+    /** For each winner, the part of its log that a voter without a copy has if it wins instead. */
+    private final List<Standing> unseen = new ArrayList<>();
 
     private Succession(Quorum quorum, List<Elector> electors, long firmEnd) {
         this.quorum = quorum;
@@ -71,7 +75,7 @@ final class Succession {
     static List<Standing> winners(Quorum quorum, List<Elector> electors, long firmEnd) {
         Succession succession = new Succession(quorum, electors, firmEnd);
         electors.forEach(elector -> succession.possible.add(whole(elector)));
-        return succession.settle() && !succession.unseenVoterCanWin() ? succession.winners : List.of();
+        return succession.settle() ? Stream.concat(succession.winners.stream(), succession.unseen.stream()).toList() : List.of();
     }
 
     /**
@@ -105,12 +109,29 @@ final class Succession {
                 }
                 if (wins(candidate, set.get())) {
                     winners.add(candidate);
-                    List.copyOf(possible).forEach(other -> follow(other, candidate));
+                    possible.stream().filter(other -> other.elector() != candidate.elector()).toList()
+                        .forEach(other -> follow(other, candidate));
                     more = true;
                 }
             }
+            more |= addUnseenWinners();
         }
         return true;
+    }
+
+    /** Lets everybody follow an {@link UnseenVoter}, if one can win. Returns whether that is new. */
+    private boolean addUnseenWinners() {
+        if (winners.stream()
+            .noneMatch(w -> UnseenVoter.canWin(quorum, quorum.votersBelow(w.log(), w.end()).orElseThrow(), possible))) {
+            return false;
+        }
+        int before = unseen.size();
+        for (Standing winner : winners.subList(before, winners.size())) {
+            Standing least = UnseenVoter.leastLog(winner, firmEnd);
+            unseen.add(least);
+            List.copyOf(possible).forEach(other -> follow(other, least));
+        }
+        return unseen.size() > before;
     }
 
     private boolean known(Voter voter) {
@@ -129,9 +150,6 @@ final class Succession {
      * can be any offset after the last record that they certainly share.
      */
     private void follow(Standing follower, Standing winner) {
-        if (follower.elector() == winner.elector()) {
-            return;
-        }
         HeldOffsets log = follower.log().held();
         HeldOffsets theirs = winner.log().held();
         boolean lagging = theirs.isEmpty() || log.isEmpty() || log.lastEpoch().getAsInt() < theirs.ranges().get(0).epoch();
@@ -154,10 +172,12 @@ final class Succession {
             add(follower.elector(), follower.log(), end);
         }
         if (changing) {
-            // Stop before and after each voters record, and where other logs end, because their votes decide.
+            // Stop before and after each batch with voters, and where other logs end, because their votes decide.
             TreeSet<Long> stops = new TreeSet<>();
             winner.log().state().voters().steps().stream().filter(step -> step.offset() >= firmEnd)
-                .forEach(step -> stops.addAll(List.of(step.offset(), step.offset() + 1)));
+                .forEach(step -> stops.add(step.offset() + 1));
+            winner.log().state().events().only(Event.Voters.class).filter(record -> record.at().offset() >= firmEnd)
+                .forEach(record -> stops.add(record.at().baseOffset()));
             possible.forEach(log -> stops.add(log.end()));
             stops.subSet(end, false, winner.end(), false).forEach(stop -> add(follower.elector(), winner.log(), stop));
         }
@@ -168,10 +188,5 @@ final class Succession {
         if (possible.stream().noneMatch(s -> s.elector() == elector && s.end() == end && s.lastEpoch() == lastEpoch)) {
             possible.add(new Standing(elector, log, end, lastEpoch));
         }
-    }
-
-    private boolean unseenVoterCanWin() {
-        return winners.stream().anyMatch(w ->
-            UnseenVoter.canWin(quorum, quorum.votersBelow(w.log(), w.end()).orElseThrow(), possible));
     }
 }

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.TreeSet;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
@@ -37,6 +38,20 @@ final class UnseenVoter {
             .findFirst().orElse(-1);
         return set.voters().stream().filter(voter -> possible.stream()
             .anyMatch(log -> log.elector().voter().sameVoter(voter) && log.lastEpoch() <= highest)).count() >= half;
+    }
+
+    /**
+     * The part of a winner's log that such a voter certainly has if it can win. A leader adds a voter only after the first
+     * record of its epoch is committed, so every winner has that epoch, and it is not older than the last committed record. No
+     * copy holds the addition, so it comes after everything that they hold of that epoch.
+     *
+     * @param firmEnd what is known to be committed
+     */
+    static Succession.Standing leastLog(Succession.Standing winner, long firmEnd) {
+        HeldOffsets held = winner.log().held();
+        OptionalInt epoch = held.epochAt(Math.max(0, firmEnd - 1));
+        long end = epoch.isPresent() ? held.endOfEpoch(epoch.getAsInt(), winner.end() - 1) : firmEnd;
+        return new Succession.Standing(winner.elector(), winner.log(), end, epoch.orElse(-1));
     }
 
     /** Whether an epoch can have had a leader, elected by half of the set plus one more, whose last records are in no copy. */

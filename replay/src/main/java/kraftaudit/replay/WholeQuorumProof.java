@@ -67,12 +67,12 @@ final class WholeQuorumProof {
         for (CopyHistory copy : quorum.copies()) {
             for (VoterSet set : setsFrom(copy)) {
                 for (Voter voter : set.voters()) {
+                    List<CopyHistory> copies = quorum.copiesOf(voter);
+                    // A log that was not read to its end can hold records that the others lack.
+                    if (copies.size() != 1 || !copies.get(0).scan().readWholeLog() || broken(copies.get(0).held())) {
+                        return Optional.empty();
+                    }
                     if (electors.stream().noneMatch(e -> e.voter().sameVoter(voter))) {
-                        List<CopyHistory> copies = quorum.copiesOf(voter);
-                        // A log that was not read to its end can hold records that the others lack.
-                        if (copies.size() != 1 || !copies.get(0).scan().readWholeLog() || broken(copies.get(0).held())) {
-                            return Optional.empty();
-                        }
                         electors.add(new Succession.Elector(voter, copies.get(0)));
                     }
                 }

@@ -445,16 +445,37 @@ class HistoriesTest {
 
     /**
      * Node 5 was not copied. A leader whose record the others truncated may have added it, and with two of the four votes it
-     * wins.
+     * wins. It then has all of epoch 2, in which it was added, but it need not have the record of epoch 3.
      */
     @Test
     void anEvenSetCanBeOutvotedByAVoterThatNobodyCopied() {
         WrittenLog even = BORN.then("voters 1 2; voters 1 2 3; voters 1 2 3 4; lead 1; noop 2");
-        NodeDirectory[] nodes = new NodeDirectory[4];
-        for (int i = 0; i < 4; i++) {
-            nodes[i] = node(even, i + 1).quorumState(-1, 9);
+        assertEquals(List.of(even.endOffset()), provenOnAll(even.then("lead 2"), 4));
+    }
+
+    @Test
+    void aChangeToAnEvenSetIsProvenIfEveryVoterHoldsIt() {
+        WrittenLog log = BORN.then("voters 1 2; voters 1 2 3; noop; voters 1 2 3 4");
+        assertEquals(List.of(log.endOffset()), provenOnAll(log, 4));
+    }
+
+    /** Node 3 fetches the two records of the upgrade together or not at all, so it always knows its voters. */
+    @Test
+    void anUpgradeToDynamicVotersIsProvenWhileOneVoterIsBehind() {
+        WrittenLog before = WrittenLog.of("static 1 2 3; lead 1; mv 21; noop");
+        WrittenLog log = before.then("kraft 1 + voters 1 2 3; noop");
+        CaptureHistory history = Replayed.nodes(Replayed.STOPPED, node(log, 1).quorumState(-1, 2),
+            node(log, 2).quorumState(-1, 2), node(before, 3).staticQuorumState(-1, 2, List.of(1, 2, 3)));
+        assertEquals(List.of(log.endOffset()), Replayed.ends(history.main().orElseThrow(), ProofKind.WHOLE_QUORUM));
+    }
+
+    /** What WHOLE_QUORUM proves if all voters have the same log, and went through elections that left no record. */
+    private static List<Long> provenOnAll(WrittenLog log, int voters) {
+        NodeDirectory[] nodes = new NodeDirectory[voters];
+        for (int i = 0; i < voters; i++) {
+            nodes[i] = node(log, i + 1).quorumState(-1, 9);
         }
-        assertTrue(Replayed.ends(Replayed.nodes(Replayed.STOPPED, nodes).main().orElseThrow(), ProofKind.WHOLE_QUORUM).isEmpty());
+        return Replayed.ends(Replayed.nodes(Replayed.STOPPED, nodes).main().orElseThrow(), ProofKind.WHOLE_QUORUM);
     }
 
     /**
