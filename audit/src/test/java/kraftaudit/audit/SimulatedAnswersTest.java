@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import kraftaudit.audit.answers.Describe;
@@ -14,15 +15,21 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.compare.Compare;
 import kraftaudit.audit.compare.Comparison;
 import kraftaudit.audit.compare.PairOfCopies;
+import kraftaudit.audit.recover.Planner;
+import kraftaudit.audit.recover.RecoveryPlan;
+import kraftaudit.audit.recover.RecoveryRefused;
+import kraftaudit.audit.recover.Request;
+import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares what {@code describe} and {@code compare} say about simulated captures with what really happened. */
+/** Compares what {@code describe}, {@code compare} and {@code recover} say about simulated captures with what happened. */
 class SimulatedAnswersTest {
-    /** {@code -DargLine=-Danswers.histories=N} runs more of them. */
-    private static final long HISTORIES = Long.getLong("answers.histories", 150);
     private static final Schemas SCHEMAS = Schemas.builtIn().with(Profiles.builtIn().get(0));
 
     private final List<String> faults = new ArrayList<>();
@@ -30,15 +37,49 @@ class SimulatedAnswersTest {
 
     @Test
     void noAnswerContradictsWhatHappened() {
-        SimulatedCapture.each(1, HISTORIES,
-            capture -> capture.answers().stream().filter(answer -> !capture.restsOnStrain(answer)).forEach(answer -> {
-            Describe.now(answer).forEach(description -> described(capture, description));
-            compared(capture, answer);
-        }));
+        Simulated.each(Simulated.FIRST_SEED, Simulated.HISTORIES, this::check);
         assertEquals(List.of(), faults);
         for (String tried : List.of("recorded answers", "empty answers", "pairs that part", "pairs that do not", "recommended",
-            "whole quorums")) {
+            "whole quorums", "recoveries without loss")) {
             assertTrue(counts.getOrDefault(tried, 0) > 20, () -> tried + " was hardly tried: " + counts);
+        }
+    }
+
+    /** Two branches are undecided, and nodes that were not copied committed the one of the older epoch. */
+    @ParameterizedTest
+    @ValueSource(longs = {10_085, 11_466, 12_332})
+    void recordsOfAnUndecidedBranchCountAsALoss(long seed) {
+        Simulated.each(seed, 1, this::check);
+        assertEquals(List.of(), faults);
+        assertTrue(counts.containsKey("recommended with a loss"));
+    }
+
+    private void check(SimulatedCapture capture, CaptureInput input) {
+        input.clusters().stream().filter(answer -> !capture.restsOnStrain(answer)).forEach(answer -> {
+            Describe.now(answer).forEach(description -> described(capture, description));
+            // The simulation knows what a log holds, but not what segments of two times do.
+            if (!capture.isPatched()) {
+                compared(capture, answer);
+                recovered(capture, input, answer);
+            }
+        });
+    }
+
+    /** If the plan says that nothing is lost, its source has everything that was committed before copying began. */
+    private void recovered(SimulatedCapture capture, CaptureInput input, CaptureHistory answer) {
+        try {
+            RecoveryPlan plan = Planner.plan(input, answer, new Request(WantedVoter.parse("1=CONTROLLER://host:9093"),
+                Optional.empty(), false, 0, 0, () -> new DirectoryId(7, 7)));
+            if (plan.loss().none()) {
+                count("recoveries without loss");
+                long held = capture.heldOfCommitted(answer.copy(plan.source().copy()).orElseThrow().id().label());
+                if (held < capture.committedEndBefore()) {
+                    faults.add("nothing is said to be lost, but " + plan.source().copy() + " holds " + held + " of "
+                        + capture.committedEndBefore() + ": " + capture);
+                }
+            }
+        } catch (RecoveryRefused refused) {
+            count("recoveries refused");
         }
     }
 
@@ -93,9 +134,12 @@ class SimulatedAnswersTest {
             faults.add(best.copy() + " is said to hold all below " + recovery.provenEnd() + " and holds " + held + ": "
                 + capture);
         }
-        // if no quorum can continue from a copy, the further records in it are reported separately
+        // The files cannot always show which copy has more committed records. Then the answer must count them as a loss.
         long any = Math.min(capture.heldOfCommittedByAny(), capture.committedEndThen());
-        if (held < any && recovery.rest().filter(rest -> rest.to() >= any).isEmpty()) {
+        if (held < any) {
+            count("recommended with a loss");
+        }
+        if (held + best.lacksProven() + best.lacksUnproven() < any) {
             faults.add(best.copy() + " is recommended and holds " + held + " committed records, another copy " + any + ": "
                 + capture);
         }

@@ -1,21 +1,28 @@
 package kraftaudit.bench;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.BigLogs;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MutableRecordBatch;
 
 /** Captures to measure with: written once into a folder, with the same bytes for the same name, and kept until it is deleted. */
 final class Captures {
     private static final String LOG = "__cluster_metadata-0";
     private static final long SEED = 1;
+    /** The api keys of RegisterBroker, FeatureLevel, BeginTransaction (with the first levels) and RegisterController. */
+    private static final Set<Integer> REPEATED = Set.of(0, 12, 23, 27);
 
     private final Path folder;
 
@@ -61,6 +68,29 @@ final class Captures {
                     DataValues.metadataVersion(33), DataValues.noOp());
                 Files.write(log.resolve(Checkpoints.name(40L * i, 1)), checkpoint);
             }
+        });
+    }
+
+    /** A real log, followed again and again by those of its batches that begin with a registration or a feature level. */
+    Path registrations(Path segment, int megabytes) throws IOException {
+        Path capture = folder.resolve("registrations-" + megabytes);
+        return made(capture, () -> {
+            byte[] real = Files.readAllBytes(segment);
+            List<MutableRecordBatch> batches = new ArrayList<>();
+            MemoryRecords.readableRecords(ByteBuffer.wrap(real)).batches().forEach(batches::add);
+            long end = batches.get(batches.size() - 1).nextOffset();
+            int epoch = batches.get(batches.size() - 1).partitionLeaderEpoch();
+            batches.removeIf(batch -> batch.isControlBatch() || !REPEATED.contains((int) batch.iterator().next().value().get(1)));
+            ByteBuffer log = ByteBuffer.allocate(megabytes << 20).put(real);
+            for (int i = 0; log.remaining() >= batches.get(i).sizeInBytes(); i = (i + 1) % batches.size()) {
+                MutableRecordBatch batch = batches.get(i);
+                end += batch.countOrNull();
+                batch.setLastOffset(end - 1);
+                batch.setPartitionLeaderEpoch(epoch);
+                batch.writeTo(log);
+            }
+            Files.write(Files.createDirectory(capture.resolve(LOG)).resolve(segment.getFileName()),
+                Arrays.copyOf(log.array(), log.position()));
         });
     }
 

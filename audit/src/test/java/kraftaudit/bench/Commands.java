@@ -138,6 +138,8 @@ public final class Commands {
         group.put("audit, 12,000 voter changes, -Xmx256m", ours(captures.log(Shape.VOTER_CHANGES, 4, 16), "-Xmx256m"));
         group.put("audit, 1,000 checkpoints, -Xmx256m", ours(captures.checkpoints(1000), "-Xmx256m"));
         group.put("audit, 5,000 checkpoints, -Xmx256m", ours(captures.checkpoints(5000), "-Xmx256m"));
+        group.put("audit, 256 MiB of repeated registrations", ours(captures.registrations(
+            Path.of("samples/night-of-trouble/node1/__cluster_metadata-0/00000000000000000000.log"), 256)));
         Path small = captures.log(Shape.MIXED, 4, 1);
         group.put("audit, 5 copies of 4 MiB", ours(captures.copies(small, 5)));
         group.put("audit, 50 copies of 4 MiB", ours(captures.copies(small, 50)));

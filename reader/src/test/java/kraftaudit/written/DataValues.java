@@ -101,11 +101,18 @@ public final class DataValues {
 
     /** RegisterBroker of version 1 (3.3), with one endpoint and without features. */
     public static byte[] registerBroker(int brokerId, long brokerEpoch, Uuid incarnation, boolean fenced) {
+        return registerBroker(brokerId, brokerEpoch, incarnation, fenced, false, List.of());
+    }
+
+    /** As a checkpoint has it after later changes. Log directories need version 3. */
+    public static byte[] registerBroker(int brokerId, long brokerEpoch, Uuid incarnation, boolean fenced, boolean stopping,
+        List<Uuid> directories) {
         RegisterBrokerRecord.BrokerEndpointCollection endpoints = new RegisterBrokerRecord.BrokerEndpointCollection();
         endpoints.add(new RegisterBrokerRecord.BrokerEndpoint().setName("PLAINTEXT").setHost("b" + brokerId + ".example")
                 .setPort(9092).setSecurityProtocol((short) 0));
         return of(new RegisterBrokerRecord().setBrokerId(brokerId).setBrokerEpoch(brokerEpoch).setIncarnationId(incarnation)
-                .setEndPoints(endpoints).setRack(null).setFenced(fenced).setInControlledShutdown(false), 1);
+                .setEndPoints(endpoints).setRack(null).setFenced(fenced).setInControlledShutdown(stopping)
+                .setLogDirs(directories), directories.isEmpty() ? 1 : 3);
     }
 
     public static byte[] unregisterBroker(int brokerId, long brokerEpoch) {

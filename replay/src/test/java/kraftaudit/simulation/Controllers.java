@@ -29,7 +29,7 @@ final class Controllers {
         State loaded = leader.stateAt(leader.log.end());
         // A registration that was loaded from a checkpoint counts as written at the checkpoint's last offset.
         loaded.brokers.replaceAll((id, r) -> r.at() >= leader.loadedFrom ? r : new State.Registration(id, r.epoch(),
-                leader.loadedFrom - 1, r.incarnation(), r.fenced()));
+                leader.loadedFrom - 1, r.incarnation(), r.fenced(), r.stopping(), r.directories()));
         // Since 3.6 the controller counts from the end of the log, before that from the last committed offset.
         office.controller = Optional.of(new Controller(loaded, leader.strong ? leader.log.end() : leader.consumed));
         cluster.count("controllers activated");

@@ -84,6 +84,11 @@ final class Copies {
         return kind == Kind.ALL_STOPPED || kind == Kind.SOME_STOPPED;
     }
 
+    /** Whether it has every disk that a controller ever had, and all nodes were stopped. */
+    boolean isWholeAndStopped() {
+        return kind == Kind.ALL_STOPPED && all.stream().allMatch(controller -> controller.generation() == 1);
+    }
+
     /** This capture together with an earlier one. */
     Copies with(Copies earlier) {
         Copies both = new Copies(Kind.TWO_TIMES, List.of());

@@ -92,6 +92,10 @@ sealed interface Entry {
     record BrokerChange(int broker, long epoch, What what) implements OfData {
         enum What { FENCE, UNFENCE, OLD_FENCE, OLD_UNFENCE, SHUTDOWN, DIRECTORIES }
 
+        Uuid directory() {
+            return new Uuid(99, 100 + broker);
+        }
+
         @Override
         public byte[] value() {
             return switch (what) {
@@ -100,7 +104,7 @@ sealed interface Entry {
                 case OLD_FENCE -> DataValues.fenceBroker(broker, epoch);
                 case OLD_UNFENCE -> DataValues.unfenceBroker(broker, epoch);
                 case SHUTDOWN -> DataValues.controlledShutdown(broker, epoch);
-                case DIRECTORIES -> DataValues.logDirectories(broker, epoch, new Uuid(99, 100 + broker));
+                case DIRECTORIES -> DataValues.logDirectories(broker, epoch, directory());
             };
         }
     }

@@ -1,7 +1,6 @@
 package kraftaudit.simulation;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,7 +9,7 @@ import java.util.TreeMap;
 /** The counts of a campaign. */
 final class Figures {
     private final Map<String, Long> counts = new TreeMap<>();
-    private final Map<Copies.Kind, long[]> coverage = new EnumMap<>(Copies.Kind.class);
+    private final Map<String, long[]> coverage = new TreeMap<>();
     private final Map<String, Long> events = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
     private long firstFaultySeed = -1;
@@ -33,8 +32,8 @@ final class Figures {
      * @param reachable how many of these any sound rule can prove
      * @param proven    how many of these the product proves
      */
-    void coverage(Copies.Kind kind, long committed, long reachable, long proven) {
-        long[] sums = coverage.computeIfAbsent(kind, k -> new long[5]);
+    void coverage(String copies, long committed, long reachable, long proven) {
+        long[] sums = coverage.computeIfAbsent(copies, k -> new long[5]);
         sums[0]++;
         sums[1] += committed;
         sums[2] += reachable;
@@ -63,19 +62,18 @@ final class Figures {
     }
 
     /** Percentage of the reachable records that the product proved. */
-    double reached(Copies.Kind kind) {
-        long[] sums = coverage.getOrDefault(kind, new long[5]);
+    double reached(String copies) {
+        long[] sums = coverage.get(copies);
         return sums[2] == 0 ? 100 : 100.0 * sums[3] / sums[2];
     }
 
     String text() {
         StringBuilder text = new StringBuilder();
-        text.append(String.format(Locale.ROOT, "%-14s %9s %11s %11s %11s %12s %12s%n", "copies", "captures", "committed",
+        text.append(String.format(Locale.ROOT, "%-26s %9s %11s %11s %11s %12s %12s%n", "copies", "captures", "committed",
             "reachable",
                 "proven", "of reachable", "of committed"));
         coverage.forEach((kind, sums) -> text.append(
-            String.format(Locale.ROOT, "%-14s %9d %11d %11d %11d %11.2f%% %11.2f%%%n",
-            kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+            String.format(Locale.ROOT, "%-26s %9d %11d %11d %11d %11.2f%% %11.2f%%%n", kind,
                 sums[0], sums[1], sums[2], sums[4], reached(kind), sums[1] == 0 ? 100 : 100.0 * sums[4] / sums[1])));
         text.append("in the histories\n");
         events.forEach((what, count) -> text.append(String.format(Locale.ROOT, "%10d %s%n", count, what)));

@@ -27,6 +27,9 @@ final class NodeCopy {
     private final TreeMap<Long, List<Batch>> segments = new TreeMap<>();
     private final List<Long> segmentsLeft = new ArrayList<>();
     private byte[] torn = {};
+    /** The step at which the segments were listed. */
+    int begun = Integer.MAX_VALUE;
+    private boolean cutSince;
     /** The step at which the last segment was copied. */
     int logTaken;
     List<Checkpoint> checkpoints = List.of();
@@ -49,12 +52,14 @@ final class NodeCopy {
     /** Copies the next file. */
     void take(int step) {
         if (taken == 0) {
+            begun = Math.min(begun, step);
             takeSegment();
             logTaken = step;
             taken = segmentsLeft.isEmpty() ? 1 : 0;
             return;
         }
         taken++;
+        cutSince |= node.log.lineage().commonEnd(log.lineage()) < log.end() || node.log.firstBase() != log.firstBase();
         switch (taken) {
             case 2 -> {
                 checkpoints = List.copyOf(node.checkpoints.values());
@@ -108,6 +113,16 @@ final class NodeCopy {
      */
     boolean patched() {
         return !batches().equals(log.batches);
+    }
+
+    /** Whether the node truncated its log or deleted segments between the first and the last file. */
+    boolean overtaken() {
+        return patched() || cutSince;
+    }
+
+    /** Whether the node entered an epoch between the copies of its log and of its leader-epoch-checkpoint. */
+    boolean enteredEpoch() {
+        return !log.epochs.keySet().containsAll(epochs.keySet());
     }
 
     boolean complete() {

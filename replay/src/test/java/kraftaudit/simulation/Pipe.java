@@ -48,17 +48,22 @@ final class Pipe implements AutoCloseable {
      * clusters.
      */
     List<CaptureHistory> replay(Copies capture) {
-        clean();
-        for (int i = 0; i < capture.nodes.size(); i++) {
-            capture.nodes.get(i).directory().write(folder.resolve(i + "-node" + capture.nodes.get(i).node.id));
-        }
         try {
-            Capture found = CaptureFinder.find(List.of(folder));
+            Capture found = CaptureFinder.find(List.of(write(capture)));
             return Replay.replay(Reader.read(found, schemas, profile, 1), profile,
                     new ReplayOptions(capture.stopped(), Optional.empty(), List.of()));
         } catch (NothingFound nothing) {
             throw new IllegalStateException(nothing);
         }
+    }
+
+    /** Replaces the files of the previous capture, and returns their folder. */
+    Path write(Copies capture) {
+        clean();
+        for (int i = 0; i < capture.nodes.size(); i++) {
+            capture.nodes.get(i).directory().write(folder.resolve(i + "-node" + capture.nodes.get(i).node.id));
+        }
+        return folder;
     }
 
     private void clean() {

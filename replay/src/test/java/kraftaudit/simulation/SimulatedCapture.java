@@ -18,13 +18,13 @@ public final class SimulatedCapture {
     private final Simulation history;
     private final Copies capture;
     private final Judge judge;
-    private final List<CaptureHistory> answers;
+    private final Path folder;
 
-    private SimulatedCapture(Simulation history, Copies capture, List<CaptureHistory> answers) {
+    private SimulatedCapture(Simulation history, Copies capture, Path folder) {
         this.history = history;
         this.capture = capture;
         this.judge = new Judge(history, capture);
-        this.answers = answers;
+        this.folder = folder;
     }
 
     /** All captures of all histories whose quorum kept its promises and lost no disk without a trace. */
@@ -35,23 +35,10 @@ public final class SimulatedCapture {
                 history.run();
                 if (isLegal(history)) {
                     history.captures.forEach(capture ->
-                        test.accept(new SimulatedCapture(history, capture, pipe.replay(capture))));
+                        test.accept(new SimulatedCapture(history, capture, pipe.write(capture))));
                 }
             }
         }
-    }
-
-    /**
-     * The captures of one history, without running the product on them: {@link #answers()} is empty. There are none if the
-     * history broke an assumption of Kafka.
-     */
-    public static List<SimulatedCapture> ofSeed(long seed) {
-        Simulation history = new Simulation(seed, false);
-        history.run();
-        if (!isLegal(history)) {
-            return List.of();
-        }
-        return history.captures.stream().map(capture -> new SimulatedCapture(history, capture, List.of())).toList();
     }
 
     /** Whether the quorum kept its promises, lost no disk without a trace, and no bug of Kafka had an effect. */
@@ -60,11 +47,11 @@ public final class SimulatedCapture {
     }
 
     /**
-     * Whether some copy holds a voter change that was made from the set before the previous change. Kafka's checks do not
-     * prevent this.
+     * Whether any copy of this history holds a voter change that was made from the set before the previous change. Kafka's
+     * checks do not prevent this.
      */
     public boolean isRaced() {
-        return capture.nodes.stream().flatMap(node -> node.log.batches.stream())
+        return history.captures.stream().flatMap(other -> other.nodes.stream()).flatMap(node -> node.log.batches.stream())
                 .anyMatch(b -> b.entries.stream().anyMatch(e -> e instanceof Entry.VoterChange change && change.raced()));
     }
 
@@ -73,21 +60,39 @@ public final class SimulatedCapture {
         return capture.stopped();
     }
 
-    /** Writes the directory of every copy below a folder. */
-    public void writeTo(Path folder) {
-        for (int i = 0; i < capture.nodes.size(); i++) {
-            capture.nodes.get(i).directory().write(folder.resolve(i + "-node" + capture.nodes.get(i).node.id));
-        }
+    /** The folder with its files. They are deleted when the next capture begins. */
+    public Path folder() {
+        return folder;
     }
 
-    /** The product's answers. Its files are deleted when the next capture begins. */
-    public List<CaptureHistory> answers() {
-        return answers;
-    }
-
-    /** Whether it has every node, and all were stopped. */
+    /** Whether it has every disk that a controller ever had, and all nodes were stopped. */
     public boolean isWholeAndStopped() {
-        return capture.kind == Copies.Kind.ALL_STOPPED;
+        return capture.isWholeAndStopped();
+    }
+
+    /** Whether a copy is of a node that had come back with an empty disk. */
+    public boolean hasReplacedDisk() {
+        return capture.nodes.stream().anyMatch(copy -> copy.node.generation > 1);
+    }
+
+    /** Whether a node truncated its log or deleted segments while its files were being copied. */
+    public boolean isOvertaken(String label) {
+        return copy(label).overtaken();
+    }
+
+    /** Whether a node entered an epoch after its log was copied. */
+    public boolean hasEnteredEpoch(String label) {
+        return copy(label).enteredEpoch();
+    }
+
+    /** Whether a copy has a checkpoint beyond its log: it was written after the log was copied, or the log was not synced. */
+    public boolean hasCheckpointAhead(String label) {
+        return copy(label).checkpoints.stream().anyMatch(checkpoint -> checkpoint.end() > copy(label).log.end());
+    }
+
+    /** Whether the segments of some copy are of two times, so that they do not form one log. */
+    public boolean isPatched() {
+        return capture.patched();
     }
 
     /**
@@ -128,6 +133,12 @@ public final class SimulatedCapture {
     /** Exclusive end of what was committed when the capture was taken and remained so. */
     public long committedEndThen() {
         return Math.min(history.cluster.truth.committedEnd(capture.taken), committedEnd());
+    }
+
+    /** Exclusive end of what was committed before the first log was copied and remained so. */
+    public long committedEndBefore() {
+        int first = capture.nodes.stream().mapToInt(copy -> copy.begun).min().orElseThrow();
+        return Math.min(history.cluster.truth.committedEnd(first - 1), committedEndThen());
     }
 
     /** Exclusive end of the committed records that a copy has, either in its log or as the state in a checkpoint. */

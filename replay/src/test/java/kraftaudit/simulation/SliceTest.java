@@ -41,8 +41,7 @@ class SliceTest {
             assertTrue(figures.happened(what) > 0, () -> what + " never: " + figures.text());
         }
         assertTrue(figures.count("records LOST") > 100 && figures.count("proven voter sets") > 100, figures::text);
-        assertTrue(figures.reached(Copies.Kind.ALL_STOPPED) >= 98 && figures.reached(Copies.Kind.LAST_LEADER) >= 95,
-            figures::text);
+        assertTrue(figures.reached("all stopped") >= 99.9 && figures.reached("last leader") >= 99, figures::text);
     }
 
     /**

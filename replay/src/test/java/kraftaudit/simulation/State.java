@@ -15,10 +15,13 @@ final class State {
     boolean open;
     long nextProducerId;
     final Map<Integer, Registration> brokers = new TreeMap<>();
+    /** The latest record of each topic, of each controller and of the producer ids. A checkpoint repeats them as they are. */
+    private final Map<String, Entry.OfData> others = new TreeMap<>();
     private State before;
 
     /** @param at offset of the record, or last offset of the checkpoint from which it was loaded */
-    record Registration(int broker, long epoch, long at, long incarnation, boolean fenced) {
+    record Registration(int broker, long epoch, long at, long incarnation, boolean fenced, boolean stopping,
+        List<Uuid> directories) {
     }
 
     State copy() {
@@ -27,6 +30,7 @@ final class State {
         copy.open = open;
         copy.nextProducerId = nextProducerId;
         copy.brokers.putAll(brokers);
+        copy.others.putAll(others);
         copy.before = before;
         return copy;
     }
@@ -58,12 +62,20 @@ final class State {
             nextProducerId = before.nextProducerId;
             brokers.clear();
             brokers.putAll(before.brokers);
+            others.clear();
+            others.putAll(before.others);
             open = false;
             before = null;
         } else if (entry instanceof Entry.RegisterBroker e) {
-            brokers.put(e.broker(), new Registration(e.broker(), e.epoch(), offset, e.incarnation(), e.fenced()));
+            brokers.put(e.broker(), new Registration(e.broker(), e.epoch(), offset, e.incarnation(), e.fenced(), false,
+                List.of()));
         } else if (entry instanceof Entry.ProducerIds e) {
             nextProducerId = e.next();
+            others.put("producer ids", e);
+        } else if (entry instanceof Entry.Topic e) {
+            others.put("topic " + e.number(), e);
+        } else if (entry instanceof Entry.RegisterController e) {
+            others.put("controller " + e.controller(), e);
         } else if (entry instanceof Entry.Unregister e) {
             brokers.remove(e.broker());
         } else if (entry instanceof Entry.BrokerChange e && brokers.containsKey(e.broker())) {
@@ -73,14 +85,17 @@ final class State {
                 case UNFENCE, OLD_UNFENCE -> false;
                 default -> r.fenced();
             };
-            brokers.put(e.broker(), new Registration(r.broker(), r.epoch(), r.at(), r.incarnation(), fenced));
+            brokers.put(e.broker(), new Registration(r.broker(), r.epoch(), r.at(), r.incarnation(), fenced,
+                r.stopping() || e.what() == Entry.BrokerChange.What.SHUTDOWN,
+                e.what() == Entry.BrokerChange.What.DIRECTORIES ? List.of(e.directory()) : r.directories()));
         }
     }
 
     /** This state, as if loaded from a checkpoint that ends at {@code end}. */
     State loadedFrom(long end) {
         State loaded = copy();
-        loaded.brokers.replaceAll((id, r) -> new Registration(id, r.epoch(), end - 1, r.incarnation(), r.fenced()));
+        loaded.brokers.replaceAll((id, r) -> new Registration(id, r.epoch(), end - 1, r.incarnation(), r.fenced(), r.stopping(),
+            r.directories()));
         return loaded;
     }
 
@@ -91,8 +106,10 @@ final class State {
             values.add(DataValues.metadataVersion(level));
         }
         for (Registration r : brokers.values()) {
-            values.add(DataValues.registerBroker(r.broker(), r.epoch(), new Uuid(88, 100 + r.incarnation()), r.fenced()));
+            values.add(DataValues.registerBroker(r.broker(), r.epoch(), new Uuid(88, 100 + r.incarnation()), r.fenced(),
+                r.stopping(), r.directories()));
         }
+        others.values().forEach(entry -> values.add(entry.value()));
         return values.toArray(byte[][]::new);
     }
 }

@@ -1,6 +1,7 @@
 package kraftaudit.simulation;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,9 +18,6 @@ import kraftaudit.written.WrittenVoter;
 
 /** Compares the product's answer about a capture with the truth: every proof, every record's status, every proven voter set. */
 final class Verdict {
-    /** What could have been proven is computed only for some histories, because it takes as long as everything else. */
-    private static final int MEASURED = 50;
-
     private final Simulation history;
     private final Copies capture;
     private final Judge judge;
@@ -56,16 +54,21 @@ final class Verdict {
         }
         if (capture.patched()) {
             figures.note("captures with segments of two times");
-        } else if (history.seed % MEASURED == 0) {
+        } else {
             coverage(provenEnd);
         }
     }
 
     private void coverage(long provenEnd) {
         long committed = history.cluster.truth.committedEnd(capture.taken);
-        long reachable = Rules.claims(capture, history.cluster.truth).stream().filter(c -> judge.fault(c).isEmpty())
-            .mapToLong(c -> c.offset() + 1).max().orElse(0);
-        figures.coverage(capture.kind, committed, Math.min(reachable, committed), Math.min(provenEnd, committed));
+        long proven = Math.min(provenEnd, committed);
+        long reachable = proven == committed ? committed : Rules.claims(capture, history.cluster.truth).stream()
+            .filter(c -> judge.fault(c).isEmpty()).mapToLong(c -> Math.min(c.offset() + 1, committed)).max().orElse(0);
+        String copies = capture.kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        figures.coverage(copies, committed, reachable, proven);
+        if (capture.isWholeAndStopped()) {
+            figures.coverage(copies + ", no disk lost", committed, reachable, proven);
+        }
     }
 
     private void proof(Branch branch, Proof proof) {

@@ -46,6 +46,9 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             reasons.add(best.holdsProven() ? "holds every proven record" : "INCOMPLETE: no copy holds every proven record");
         }
         lacking(recovery, best).ifPresent(reasons::add);
+        if (best.lacksUnproven() > 0) {
+            reasons.add("it lacks " + English.count(best.lacksUnproven(), "undecided record") + " that other copies hold");
+        }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
             reasons.add((recovery.missing().size() == 1 ? "voter " : "voters ")
                 + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may know more");

@@ -1,16 +1,22 @@
 package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -22,6 +28,7 @@ public final class Recovering {
     private final long provenEnd;
     private final Optional<VoterSpan> lastProven;
     private final List<Voter> everAppended;
+    private final Collection<EpochRange> rivals;
 
     private Recovering(CaptureHistory history, Branch main) {
         this.history = history;
@@ -32,6 +39,7 @@ public final class Recovering {
         main.spans().stream().filter(s -> s.source() == VoterSource.STATIC).flatMap(s -> s.voters().stream())
             .forEach(set -> ever.addAll(set.voters()));
         this.everAppended = List.copyOf(ever);
+        this.rivals = rivals();
     }
 
     /**
@@ -127,8 +135,28 @@ public final class Recovering {
         return new Recovery.Ranked(copy.id().name(), role(copy), tip.epoch(), tip.endOffset(), copy.held().firstBreak(),
             missingStart(copy), lacksProven > 0 ? OptionalLong.of(held) : OptionalLong.empty(), lacksProven, fork.isEmpty()
             && !main.copies().contains(copy.id().name()),
-            Math.max(0, main.held().endOffset() - Math.max(held, provenEnd)), fork,
+            Math.max(0, main.held().endOffset() - Math.max(held, provenEnd)) + lacksOfRivals(copy, tip), fork,
             fork.isPresent() ? Math.max(0, tip.endOffset() - fork.getAsLong()) : 0, older);
+    }
+
+    /** The undecided records of the other branches, by epoch. Nodes that were not copied may have committed them. */
+    private Collection<EpochRange> rivals() {
+        Map<Integer, EpochRange> byEpoch = new TreeMap<>();
+        history.branches().stream().filter(branch -> !branch.isMain()).flatMap(branch -> branch.held().ranges().stream())
+            .filter(range -> range.endOffset() > provenEnd).forEach(range -> {
+                long onMain = main.held().endOfEpoch(range.epoch(), range.endOffset() - 1);
+                long from = Math.max(range.baseOffset(), Math.max(provenEnd, onMain));
+                if (from < range.endOffset() && history.status(from, range.epoch()) == Status.UNPROVEN) {
+                    byEpoch.merge(range.epoch(), new EpochRange(from, range.endOffset(), range.epoch()),
+                        BinaryOperator.maxBy(Comparator.comparingLong(EpochRange::endOffset)));
+                }
+            });
+        return byEpoch.values();
+    }
+
+    private long lacksOfRivals(CopyHistory copy, Copies.Tip tip) {
+        return rivals.stream().mapToLong(range -> range.endOffset() - Math.max(range.baseOffset(),
+            copy.held().endOfEpoch(range.epoch(), Math.min(tip.endOffset(), range.endOffset()) - 1))).sum();
     }
 
     private boolean holdsProven(CopyHistory copy) {

@@ -52,7 +52,7 @@ public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<
      * @param provenFrom    first proven offset that it does not hold, if there is one
      * @param lacksProven   number of proven records that it does not hold
      * @param atLeast       whether there may be more: no shared offset shows which of its records are on the main branch
-     * @param lacksUnproven number of unproven records of the main branch that it does not hold
+     * @param lacksUnproven number of unproven records, of any branch, that it does not hold
      * @param deadFrom      first offset at which it leaves the main branch
      * @param dead          number of records it holds from there on
      * @param longerButOlder whether it is longer than the recommended copy but of a lower epoch, and so the wrong choice

@@ -30,8 +30,12 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.Steps;
+import kraftaudit.replay.copy.VoterSet;
 
 /** F01 and F14: files that were not read, and files which show that a log is missing or ends too early. */
 public final class MissingFiles {
@@ -146,16 +150,32 @@ public final class MissingFiles {
             + (late ? ": the rest was written after the log was copied, or is lost" : ": the rest was not copied or is lost"));
     }
 
-    /** The last epoch that a node led with this directory, if its log has nothing of it. */
+    /** The last epoch that a node led with this directory, if its log has nothing of it and must have. */
     private static Optional<Leader> ledLater(CaptureHistory cluster, CopyHistory copy) {
         int last = Math.max(copy.held().lastEpoch().orElse(-1),
             copy.checkpoints().stream().mapToInt(checkpoint -> checkpoint.id().epoch()).max().orElse(-1));
         return cluster.main().stream().flatMap(main -> Leader.all(cluster, main).values().stream()
             .filter(leader -> leader.epoch() > last && leader.offset().isPresent()
-                && copy.id().nodeId().equals(OptionalInt.of(leader.id())) && main.state().voters().at(leader.offset().getAsLong())
-                .value().stream().flatMap(set -> set.voters().stream()).allMatch(voter -> voter.id() != leader.id()
-                || voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())))))
+                && copy.id().nodeId().equals(OptionalInt.of(leader.id())) && isDirectoryOf(leader, copy, main)
+                && !mayHaveTruncated(leader, copy, main)))
             .max(Comparator.comparingInt(Leader::epoch));
+    }
+
+    /** By the voters at the election or, before there were any in the log, by the first ones. */
+    private static boolean isDirectoryOf(Leader leader, CopyHistory copy, Branch main) {
+        Steps<VoterSet> sets = main.state().voters();
+        return sets.at(leader.offset().getAsLong()).value()
+            .or(() -> sets.steps().stream().flatMap(step -> step.value().stream()).findFirst()).stream()
+            .flatMap(set -> set.voters().stream()).allMatch(voter -> voter.id() != leader.id()
+                || voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())));
+    }
+
+    /** A leader that has not committed its first record truncates it if it follows a later leader without that record. */
+    private static boolean mayHaveTruncated(Leader leader, CopyHistory copy, Branch main) {
+        return copy.scan().quorumState().flatMap(FileReading::value).filter(state -> state.leaderEpoch() > leader.epoch())
+            .isPresent() && main.proofs().stream().noneMatch(proof -> proof.kind() == ProofKind.EPOCH_DATA
+            && proof.epoch().equals(OptionalInt.of(leader.epoch()))
+            && main.held().epochAt(proof.shownAt()).equals(proof.epoch()));
     }
 
     /** Whether files beside a log show that it continued after its last batch here. */

@@ -3,30 +3,21 @@ package kraftaudit.audit.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Outcome;
-import kraftaudit.audit.Pipe;
-import kraftaudit.audit.Profiles;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
-import kraftaudit.reader.NothingFound;
-import kraftaudit.reader.record.Schemas;
-import kraftaudit.replay.ReplayOptions;
+import kraftaudit.audit.Simulated;
 import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,31 +26,19 @@ import org.junit.jupiter.params.provider.ValueSource;
  * changes it contains, whichever copies were taken, and whether the nodes were running or not.
  */
 class LegalHistoriesTest {
-    private static final int HISTORIES = 150;
-
-    @TempDir
-    private Path folder;
+    private final List<String> faults = new ArrayList<>();
+    private final Map<String, Long> examined = new TreeMap<>();
 
     @Test
-    void breakNoRuleOfWeight() throws Exception {
-        Map<String, Long> examined = new TreeMap<>();
-        int captures = 0;
-        for (long seed = 1; seed <= HISTORIES; seed++) {
-            List<SimulatedCapture> history = SimulatedCapture.ofSeed(seed);
-            if (history.stream().anyMatch(SimulatedCapture::isRaced)) {
-                continue;
+    void breakNoRuleOfWeight() {
+        Simulated.each(Simulated.FIRST_SEED, Simulated.HISTORIES, (capture, input) -> {
+            if (!capture.isRaced()) {
+                check(capture, input);
             }
-            for (SimulatedCapture capture : history) {
-                captures++;
-                AuditReport report = audit(capture);
-                assertFalse(report.hasDefect(), capture.toString());
-                assertEquals(List.of(), weighty(capture, report), capture.toString());
-                count(report, examined);
-            }
-        }
-        assertTrue(captures > HISTORIES / 2, "captures " + captures);
+        });
+        assertEquals(List.of(), faults);
         for (String rule : List.of("E01", "E06", "E07", "E08", "V01", "V04", "V05", "V08", "V11", "V14", "V16", "V17", "M07",
-            "T01", "O01")) {
+            "T01", "O01", "C11")) {
             assertTrue(examined.getOrDefault(rule, 0L) > 20, rule + " was hardly tried: " + examined);
         }
     }
@@ -67,10 +46,17 @@ class LegalHistoriesTest {
     /** In the first, a voter that had just been added was behind; in the others, voters changed right after an election. */
     @ParameterizedTest
     @ValueSource(longs = {306, 1444, 1971, 3508})
-    void voterChangesBreakNoRuleOfWeight(long seed) throws Exception {
-        for (SimulatedCapture capture : SimulatedCapture.ofSeed(seed)) {
-            assertEquals(List.of(), weighty(capture, audit(capture)), capture.toString());
-        }
+    void voterChangesBreakNoRuleOfWeight(long seed) {
+        Simulated.each(seed, 1, this::check);
+        assertEquals(List.of(), faults);
+    }
+
+    /** A former leader has nothing of its epoch: it truncated these records, or the copy is of its next disk. */
+    @ParameterizedTest
+    @ValueSource(longs = {10_817, 10_384})
+    void aLeaderNeedNotKeepItsEpoch(long seed) {
+        Simulated.each(seed, 1, this::check);
+        assertEquals(List.of(), faults);
     }
 
     /**
@@ -78,54 +64,41 @@ class LegalHistoriesTest {
      * not legal.
      */
     @Test
-    void theRaceOfTwoChangesIsNoticed() throws Exception {
-        for (long seed = 1; seed <= 10 * HISTORIES; seed++) {
-            List<SimulatedCapture> history = SimulatedCapture.ofSeed(seed);
-            for (SimulatedCapture capture : history.stream().anyMatch(SimulatedCapture::isRaced) ? history
-                : List.<SimulatedCapture>of()) {
-                if (audit(capture).findings().stream().anyMatch(f -> f.ruleId().equals("V16"))) {
-                    return;
+    void theRaceOfTwoChangesIsNoticed() {
+        for (long seed = 1; faults.stream().noneMatch(fault -> fault.startsWith("V16")); seed++) {
+            assertTrue(seed <= 1500, "no race was noticed");
+            Simulated.each(seed, 1, (capture, input) -> {
+                if (capture.isRaced()) {
+                    check(capture, input);
                 }
-            }
-        }
-        fail("no race was noticed");
-    }
-
-    private AuditReport audit(SimulatedCapture capture) throws IOException, NothingFound {
-        Path to = Files.createTempDirectory(folder, "capture");
-        try {
-            capture.writeTo(to);
-            return Rules.check(Pipe.load(List.of(to), new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(),
-                new ReplayOptions(capture.isStopped(), Optional.empty(), List.of()), 1)));
-        } finally {
-            try (Stream<Path> files = Files.walk(to)) {
-                for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
+            });
         }
     }
 
-    private static List<String> weighty(SimulatedCapture capture, AuditReport report) {
-        return report.findings().stream().filter(f -> f.severity() != Severity.NOTE && !isOfTheCopying(capture, f))
-            .map(f -> f.ruleId() + " " + f.message() + " " + f.where()).toList();
+    private void check(SimulatedCapture capture, CaptureInput input) {
+        AuditReport report = Rules.check(input);
+        assertFalse(report.hasDefect(), capture::toString);
+        report.findings().stream().filter(f -> f.severity() != Severity.NOTE && !isTrue(f, capture, input))
+            .forEach(f -> faults.add(f.ruleId() + " " + f.where().copy() + " " + f.message() + ": " + capture));
+        count(report);
     }
 
-    /**
-     * Findings that are explained by how the copies were made. The files of a running node are copied at different moments:
-     * the log may have been truncated or started again before the next file was copied, even between two segments. Also, a
-     * broker does not sync what it appends, so a power failure can remove the end of its log and leave a checkpoint beyond
-     * it. The simulation always writes broker registrations in the same version, whatever the level, and checkpoints without
-     * topics. Replacing the disk of a voter is legal but reported anyway.
-     */
-    private static boolean isOfTheCopying(SimulatedCapture capture, Finding finding) {
-        return !capture.isStopped() && List.of("O01", "E05", "C05", "F13").contains(finding.ruleId())
-            || List.of("C06", "C11").contains(finding.ruleId())
-            || finding.ruleId().equals("M04") && finding.subject().equals("RegisterBrokerRecord version 1")
-            || List.of("I11", "R04").contains(finding.ruleId());
+    /** Findings about the copies rather than the history. Each is accepted only if the simulation knows that it is true. */
+    private static boolean isTrue(Finding finding, SimulatedCapture capture, CaptureInput input) {
+        Optional<String> label = input.clusters().get(0).copy(finding.where().copy()).map(copy -> copy.id().label());
+        boolean overtaken = label.filter(capture::isOvertaken).isPresent();
+        return switch (finding.ruleId()) {
+            case "O01", "E05", "C05" -> overtaken;
+            case "F13" -> overtaken || label.filter(capture::hasEnteredEpoch).isPresent();
+            case "C06" -> overtaken || label.filter(capture::hasCheckpointAhead).isPresent();
+            case "I11", "R04" -> capture.hasReplacedDisk();
+            // The simulation chooses the version of a registration without looking at the level.
+            case "M04" -> finding.subject().startsWith("RegisterBrokerRecord version");
+            default -> false;
+        };
     }
 
-    private static void count(AuditReport report, Map<String, Long> examined) {
+    private void count(AuditReport report) {
         for (RuleOutcome outcome : report.outcomes()) {
             if (outcome.outcome() instanceof Outcome.Held held) {
                 examined.merge(outcome.rule().id(), held.examined(), Long::sum);

@@ -1,0 +1,31 @@
+package kraftaudit.audit;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.ReplayOptions;
+import kraftaudit.simulation.SimulatedCapture;
+
+/** Loads the captures of simulated legal histories. {@code -Dhistories=N -Dseed=FIRST} turns the tests into a campaign. */
+public final class Simulated {
+    public static final long HISTORIES = Long.getLong("histories", 300);
+    public static final long FIRST_SEED = Long.getLong("seed", 1);
+
+    private Simulated() {
+    }
+
+    /** Hands over what really happened, and what the product read. */
+    @SuppressWarnings("exports")
+    public static void each(long firstSeed, long histories, BiConsumer<SimulatedCapture, CaptureInput> test) {
+        SimulatedCapture.each(firstSeed, histories, capture -> {
+            try {
+                test.accept(capture, Pipe.load(List.of(capture.folder()), new Pipe.Settings(Profiles.builtIn().get(0),
+                    Schemas.builtIn(), new ReplayOptions(capture.isStopped(), Optional.empty(), List.of()), 1)));
+            } catch (NothingFound | RuntimeException failed) {
+                throw new AssertionError(capture.toString(), failed);
+            }
+        });
+    }
+}
