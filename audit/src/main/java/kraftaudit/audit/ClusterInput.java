@@ -47,7 +47,7 @@ public record ClusterInput(CaptureHistory cluster, CaptureInput whole, List<Own>
     public record Own(Branch branch, long from, LogEvents events) {
         /** With the records of this part. Those of a whole branch are not copied. */
         public Own(Branch branch, long from) {
-            this(branch, from, from < 0 ? branch.state().events() : branch.state().events().from(from));
+            this(branch, from, from < 0 ? branch.state().events() : new LogEvents(branch.state().events().from(from)));
         }
 
         /** Whether an offset is in this part. */

@@ -87,6 +87,7 @@ public record Registrations(List<Registration> all, List<Registration> current, 
         Folding folding = new Folding();
         base.ifPresent(checkpoint -> checkpoint.scan().orElseThrow().events().forEach(event ->
             folding.add(event, checkpoint.copy(), false, from - 1)));
+        int ofCheckpoint = folding.all.size();
         for (LogState.Sourced sourced : branch.state().events().of(Event.RegisterController.class, Event.RegisterBroker.class,
             Event.UnregisterController.class, Event.UnregisterBroker.class)) {
             long offset = sourced.event().at().offset();
@@ -95,7 +96,7 @@ public record Registrations(List<Registration> all, List<Registration> current, 
             }
         }
         // Only those of a checkpoint are not yet in order.
-        folding.all.sort(Comparator.comparingLong(Registration::from).thenComparing(Registration::controller)
+        folding.all.subList(0, ofCheckpoint).sort(Comparator.comparing(Registration::controller)
             .thenComparingInt(Registration::node));
         return new Registrations(folding.all, folding.all.stream().filter(Registration::current).toList(), "");
     }

@@ -30,7 +30,8 @@ import kraftaudit.reader.identity.QuorumState;
 public record DirectoryScan(LogDirectory directory, List<Scan> segments, List<Scan> checkpoints, List<Scan> bootstraps,
     Optional<FileReading<MetaProperties>> metaProperties, Optional<FileReading<QuorumState>> quorumState,
     Optional<FileReading<LeaderEpochs>> leaderEpochs, Optional<FileReading<PartitionMetadata>> partitionMetadata,
-    Optional<FileReading<CleanShutdown>> cleanShutdown, Optional<FileReading<CopyNotes>> copyNotes, List<Failure> failures) {
+    Optional<FileReading<CleanShutdown>> cleanShutdown, Optional<FileReading<CopyNotes>> copyNotes,
+    Optional<IndexEnd> indexEnd, List<Failure> failures) {
     private static final Pattern LIKE_SEGMENT = Pattern.compile(".*[0-9]{15}.*\\.log.*", Pattern.CASE_INSENSITIVE
         | Pattern.DOTALL);
 

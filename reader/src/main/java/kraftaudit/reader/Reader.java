@@ -116,7 +116,7 @@ public final class Reader {
                 small(directory, FileKind.LEADER_EPOCH_CHECKPOINT, IdentityFiles::leaderEpochs),
                 small(directory, FileKind.PARTITION_METADATA, IdentityFiles::partitionMetadata),
                 small(directory, FileKind.CLEAN_SHUTDOWN, IdentityFiles::cleanShutdown),
-                small(directory, FileKind.COPY_NOTES, IdentityFiles::copyNotes), failures);
+                small(directory, FileKind.COPY_NOTES, IdentityFiles::copyNotes), IndexEnd.of(directory, segments), failures);
     }
 
     /** Sorted by name. Names have a fixed width, so this is also the order of base offsets and checkpoint ids. */

@@ -41,6 +41,7 @@ class DirectoryScanTest {
     private static DirectoryScan scan(CapturedFile file, List<DirectoryScan.Failure> failures) {
         return new DirectoryScan(new LogDirectory("n", List.of(file)), List.of(), List.of(), List.of(), Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), failures);
     }
 }

@@ -14,8 +14,7 @@ final class BranchBuilder {
 
     /** @param copies copies of one cluster, sorted by node id */
     static CaptureHistory history(List<String> clusterIds, List<CopyHistory> copies, List<CaptureHistory.OtherDirectory> others,
-                                  List<String> tiedByIdOnly, ReplayOptions options, int clusterIdKey) {
-        List<BranchRecords> branches = BranchFinder.of(copies, clusterIdKey);
+                                  List<String> tiedByIdOnly, ReplayOptions options, List<BranchRecords> branches) {
         List<Proof> proofs = ProofFinder.proofs(copies, branches, options);
         boolean conflict = ProofReach.conflict(proofs);
         List<Branch> bare = new ArrayList<>();

@@ -14,11 +14,17 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.StateBuilder;
 
 /** Sorts the copies of a cluster into branches, and joins the offsets that the copies of a branch hold. */
 final class BranchFinder {
+    private static final Comparator<CopyHistory> LONGEST_FIRST = Comparator.<CopyHistory>comparingInt(r -> end(r).epoch())
+        .thenComparingLong(r -> end(r).endOffset()).reversed()
+        .thenComparing(r -> r.held().startOffset())
+        .thenComparing(r -> r.id().name());
+
     private BranchFinder() {
     }
 
@@ -33,10 +39,7 @@ final class BranchFinder {
         List<CopyHistory> nothing = copies.stream().filter(r -> r.held().isEmpty() && r.checkpoints().isEmpty())
             .sorted(Comparator.comparing(r -> r.id().name())).toList();
         longestFirst.removeAll(nothing);
-        longestFirst.sort(Comparator.<CopyHistory>comparingInt(r -> end(r).epoch())
-            .thenComparingLong(r -> end(r).endOffset()).reversed()
-            .thenComparing(r -> r.held().startOffset())
-            .thenComparing(r -> r.id().name()));
+        longestFirst.sort(LONGEST_FIRST);
         List<List<CopyHistory>> groups = new ArrayList<>();
         List<HeldOffsets> held = new ArrayList<>();
         for (CopyHistory copy : longestFirst) {
@@ -65,6 +68,13 @@ final class BranchFinder {
         return branches;
     }
 
+    /** The branches that a history was made from, in their original order. */
+    static List<BranchRecords> of(CaptureHistory history) {
+        return history.branches().stream().map(branch -> new BranchRecords(branch.held(),
+            branch.copies().stream().map(name -> history.copy(name).orElseThrow()).toList(), branch.state(),
+            branch.contradictions())).sorted(Comparator.comparing(branch -> branch.on().get(0), LONGEST_FIRST)).toList();
+    }
+
     /** If no node was ever started, the voters from formatting are all that is known, provided that all copies agree on them. */
     private static Optional<BranchRecords> formatted(List<CopyHistory> copies, int clusterIdKey) {
         List<CheckpointFacts> zeros = copies.stream().flatMap(copy -> copy.bootstraps().stream())
@@ -74,7 +84,8 @@ final class BranchFinder {
         }
         HeldOffsets nothing = new HeldOffsets(List.of(), OptionalLong.empty());
         return Optional.of(new BranchRecords(nothing, copies,
-            StateBuilder.build(nothing, List.of(), List.of(), Optional.of(zeros.get(0)), clusterIdKey), List.of()));
+            StateBuilder.build(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)), clusterIdKey),
+            List.of()));
     }
 
     /**
@@ -128,6 +139,15 @@ final class BranchFinder {
     }
 
     private static BranchRecords records(HeldOffsets held, List<CopyHistory> on, List<CopyHistory> all, int clusterIdKey) {
+        LogEvents events = on.get(0).held().ranges().equals(held.ranges()) ? on.get(0).state().events() : merged(on);
+        List<CheckpointFacts> checkpoints = on.stream().flatMap(r -> r.checkpoints().stream()).toList();
+        return new BranchRecords(held, List.copyOf(on),
+            StateBuilder.build(held, events, checkpoints, bootstrap(events, all), clusterIdKey),
+            Contradictions.of(held, on, all));
+    }
+
+    /** The events of several copies, each from the first one that holds it. */
+    private static LogEvents merged(List<CopyHistory> on) {
         HeldOffsets covered = new HeldOffsets(List.of(), OptionalLong.empty());
         List<LogState.Sourced> events = new ArrayList<>();
         for (CopyHistory source : on) {
@@ -139,20 +159,13 @@ final class BranchFinder {
             }
             covered = join(covered, source.held());
         }
-        // The events of one copy are in order.
-        if (on.size() > 1) {
-            events.sort(Comparator.comparingLong(s -> s.event().at().offset()));
-        }
-        List<CheckpointFacts> checkpoints = on.stream().flatMap(r -> r.checkpoints().stream()).toList();
-        return new BranchRecords(held, List.copyOf(on),
-            StateBuilder.build(held, events, checkpoints, bootstrap(events, all), clusterIdKey),
-            Contradictions.of(held, on, all));
+        events.sort(Comparator.comparingLong(s -> s.event().at().offset()));
+        return new LogEvents(events);
     }
 
     /** The zero checkpoint that counted at the start: the first leader's, or that of any copy if it has a kraft.version. */
-    private static Optional<CheckpointFacts> bootstrap(List<LogState.Sourced> events, List<CopyHistory> all) {
-        OptionalInt leader = events.stream().map(LogState.Sourced::event)
-            .filter(Event.LeaderChange.class::isInstance).mapToInt(e -> ((Event.LeaderChange) e).leaderId()).findFirst();
+    private static Optional<CheckpointFacts> bootstrap(LogEvents events, List<CopyHistory> all) {
+        OptionalInt leader = events.only(Event.LeaderChange.class).mapToInt(Event.LeaderChange::leaderId).findFirst();
         Map<Integer, CheckpointFacts> byRank = new TreeMap<>();
         for (CopyHistory copy : all) {
             for (CheckpointFacts facts : copy.bootstraps()) {

@@ -142,6 +142,7 @@ final class BrokerProofs {
     }
 
     private void events() {
+        Optional<Step<Integer>> level = levelForControllers();
         for (LogState.Sourced sourced : branch.events()) {
             Event event = sourced.event();
             if (event instanceof Event.RegisterBroker r) {
@@ -156,8 +157,8 @@ final class BrokerProofs {
                 brokerKnows(c.brokerId(), c.brokerEpoch(), c.at(), sourced.copy(), true);
             } else if (event instanceof Event.ProducerIds p) {
                 brokerKnows(p.brokerId(), p.brokerEpoch(), p.at(), sourced.copy(), false);
-            } else if (event instanceof Event.RegisterController c) {
-                controllerSawLevel(c, sourced.copy());
+            } else if (event instanceof Event.RegisterController c && level.isPresent()) {
+                controllerSawLevel(c, sourced.copy(), level.get());
             }
         }
     }
@@ -201,24 +202,20 @@ final class BrokerProofs {
      * A controller registers when its published metadata image has at least level 15, so the record of that level was
      * committed.
      */
-    private void controllerSawLevel(Event.RegisterController controller, String copy) {
-        List<Step<Integer>> levels = branch.state().features().get(LogState.METADATA_VERSION).steps();
-        for (int i = 0; i < levels.size() && levels.get(i).offset() < controller.at().offset(); i++) {
-            Step<Integer> level = levels.get(i);
-            if (!level.known()) {
-                return;
-            }
-            if (level.value().orElse(0) >= FIRST_CONTROLLER_REGISTRATION_LEVEL) {
-                OptionalInt epoch = branch.held().epochAt(level.offset());
-                if (level.cause().kind() == Cause.Kind.RECORD && epoch.isPresent() && !isEnough(level.offset() + 1)) {
-                    shown.add(new Shown(new Proof(ProofKind.BROKER_EVENT, level.offset() + 1, epoch, controller.at().offset(),
-                        controller.at().timestamp(),
-                        List.of(new Evidence(copy, controller.at().place(), OptionalLong.of(controller.at().offset()))),
-                        List.of(Assumption.NOT_EDITED, Assumption.ONE_LEVEL_RECORD)), NEVER, false));
-                }
-                return;
-            }
+    private void controllerSawLevel(Event.RegisterController controller, String copy, Step<Integer> level) {
+        if (level.offset() < controller.at().offset() && !isEnough(level.offset() + 1)) {
+            shown.add(new Shown(new Proof(ProofKind.BROKER_EVENT, level.offset() + 1, branch.held().epochAt(level.offset()),
+                controller.at().offset(), controller.at().timestamp(),
+                List.of(new Evidence(copy, controller.at().place(), OptionalLong.of(controller.at().offset()))),
+                List.of(Assumption.NOT_EDITED, Assumption.ONE_LEVEL_RECORD)), NEVER, false));
         }
+    }
+
+    /** The first record that lets controllers register; empty if an earlier one can be in a part that no copy holds. */
+    private Optional<Step<Integer>> levelForControllers() {
+        return branch.state().features().get(LogState.METADATA_VERSION).steps().stream().takeWhile(Step::known)
+            .filter(level -> level.value().orElse(0) >= FIRST_CONTROLLER_REGISTRATION_LEVEL).findFirst()
+            .filter(level -> level.cause().kind() == Cause.Kind.RECORD && branch.held().epochAt(level.offset()).isPresent());
     }
 
     /** A broker that was shut down cleanly wrote down the epoch that it had received. */

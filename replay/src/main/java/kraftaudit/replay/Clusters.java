@@ -21,6 +21,8 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.LogReading;
 
 /** Groups log directories into clusters and names them. */
 final class Clusters {
@@ -49,7 +51,8 @@ final class Clusters {
                 boolean twoIds = clusterId(logs.get(i)).isPresent() && clusterId(logs.get(j)).isPresent()
                     && !clusterId(logs.get(i)).equals(clusterId(logs.get(j)));
                 kinship[i][j] = kinship(known.get(i), known.get(j), twoIds);
-                if (kinship[i][j] == Kinship.NO_COMMON_OFFSET && beganApart(logs.get(i), logs.get(j))) {
+                if (kinship[i][j] == Kinship.NO_COMMON_OFFSET && (beganApart(logs.get(i), logs.get(j))
+                    || cannotFollow(logs.get(i), logs.get(j)) || cannotFollow(logs.get(j), logs.get(i)))) {
                     kinship[i][j] = Kinship.DIFFERENT;
                 }
                 kinship[j][i] = kinship[i][j];
@@ -78,8 +81,27 @@ final class Clusters {
      * example.
      */
     private static boolean beganApart(DirectoryScan one, DirectoryScan other) {
-        List<Voter> first = firstVoters(one);
-        List<Voter> second = firstVoters(other);
+        return areStrangers(firstVoters(one), firstVoters(other));
+    }
+
+    /**
+     * Whether a log that begins after the end of another is in an older epoch, and has none of its voters. Time alone can replace
+     * all voters, but it does not turn epochs back; and the two sides of a split quorum have had voters in common.
+     */
+    private static boolean cannotFollow(DirectoryScan earlier, DirectoryScan later) {
+        HeldOffsets before = LogReading.held(earlier.segments());
+        HeldOffsets after = LogReading.held(later.segments());
+        return !before.isEmpty() && !after.isEmpty() && before.endOffset() <= after.startOffset()
+            && after.ranges().get(0).epoch() < before.lastEpoch().getAsInt()
+            && areStrangers(allVoters(earlier), allVoters(later));
+    }
+
+    private static List<Voter> allVoters(DirectoryScan log) {
+        return log.scans().stream().flatMap(scan -> scan.events().stream()).filter(Event.Voters.class::isInstance)
+            .flatMap(event -> ((Event.Voters) event).voters().stream()).distinct().toList();
+    }
+
+    private static boolean areStrangers(List<Voter> first, List<Voter> second) {
         return !first.isEmpty() && !second.isEmpty()
             && first.stream().noneMatch(voter -> second.stream().anyMatch(voter::sameVoter));
     }

@@ -2,13 +2,12 @@ package kraftaudit.replay;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.copy.CopyHistory;
@@ -24,24 +23,21 @@ import kraftaudit.replay.copy.VoterSet;
  */
 final class LogProofs {
     static final int KAFKA_3_6_LEVEL = 12;
+    /** A change is compared with at most this many older sets. After more, its proof keeps its assumptions. */
+    private static final int MOST_OLDER_SETS = 500;
 
     private final BranchRecords branch;
     private final List<EpochRange> gaps;
+    private final boolean votersCanBeMissed;
     private final Map<Integer, EpochSpan> spans = new HashMap<>();
-    private final Set<Integer> epochsSince36 = new HashSet<>();
     private final List<Proof> proofs = new ArrayList<>();
 
     private LogProofs(BranchRecords branch) {
         this.branch = branch;
         this.gaps = branch.held().gaps();
+        this.votersCanBeMissed = branch.votersCanBeMissed();
         for (CopyHistory copy : branch.on()) {
             copy.epochs().forEach(span -> spans.merge(span.epoch(), span, LogProofs::reachingFartherBack));
-        }
-        for (LogState.Sourced sourced : branch.events().of(Event.BeginTransaction.class, Event.EndTransaction.class,
-            Event.AbortTransaction.class, Event.RegisterController.class, Event.FeatureLevel.class)) {
-            if (onlySince36(sourced.event())) {
-                epochsSince36.add(sourced.event().at().epoch());
-            }
         }
     }
 
@@ -102,7 +98,8 @@ final class LogProofs {
         boolean dynamic = kraftVersion.known() && kraftVersion.value().orElse(0) > 0;
         Step<Integer> level = branch.state().features().get(LogState.METADATA_VERSION).at(span.firstData().get().offset());
         boolean levelInForce = level.known() && level.value().orElse(0) >= KAFKA_3_6_LEVEL;
-        return dynamic || levelInForce || epochsSince36.contains(span.epoch());
+        return dynamic || levelInForce || branch.events().from(span.startOffset()).stream().map(LogState.Sourced::event)
+            .takeWhile(event -> event.at().epoch() == span.epoch()).anyMatch(LogProofs::onlySince36);
     }
 
     // ---- LATER_CHANGE ----
@@ -142,7 +139,7 @@ final class LogProofs {
             List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.NOT_EDITED));
             if (!onlyFromLast(earlier, change, epoch)) {
                 assumptions.add(Assumption.NO_QUEUED_CHANGE);
-                if (branch.votersCanBeMissed()) {
+                if (votersCanBeMissed) {
                     assumptions.add(Assumption.LATEST_VOTERS);
                 }
             }
@@ -163,9 +160,8 @@ final class LogProofs {
             return true;
         }
         VoterSet next = new VoterSet(change.voters());
-        List<Step<VoterSet>> older = branch.state().voters().steps().stream().filter(step -> step.offset() < last.offset())
-            .toList();
-        return branch.held().startOffset() == 0 && heldBetween(0, change.at().offset())
+        List<Step<VoterSet>> older = branch.state().voters().within(-1, last.offset());
+        return older.size() <= MOST_OLDER_SETS && branch.held().startOffset() == 0 && heldBetween(0, change.at().offset())
             && set(earlier.get(earlier.size() - 1)).changeTo(next).added().isEmpty()
             && older.stream().flatMap(step -> step.value().stream()).allMatch(set -> set.changeTo(next).steps() > 1);
     }
@@ -180,6 +176,7 @@ final class LogProofs {
 
     /** Whether there is no gap between two offsets. */
     static boolean held(List<EpochRange> gaps, long from, long to) {
-        return gaps.stream().noneMatch(gap -> from < gap.endOffset() && gap.baseOffset() < to);
+        int next = Sorted.first(gaps.size(), i -> gaps.get(i).endOffset() > from);
+        return next == gaps.size() || gaps.get(next).baseOffset() >= to;
     }
 }

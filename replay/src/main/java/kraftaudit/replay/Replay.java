@@ -11,6 +11,7 @@ import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogReading;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.StateBuilder;
@@ -47,15 +48,16 @@ public final class Replay {
             for (int i = 0; i < others.size(); i++) {
                 rest.add(new CaptureHistory.OtherDirectory(otherNames.get(i), others.get(i)));
             }
-            histories.add(BranchBuilder.history(Clusters.clusterIds(group), copies, rest, tied, options, profile.apiKey()));
+            histories.add(BranchBuilder.history(Clusters.clusterIds(group), copies, rest, tied, options,
+                BranchFinder.of(copies, profile.apiKey())));
         }
         return histories;
     }
 
     /** Replays the copies of one cluster with other options. Reuses everything that does not depend on them. */
-    public static CaptureHistory again(CaptureHistory history, Profile profile, ReplayOptions options) {
+    public static CaptureHistory again(CaptureHistory history, ReplayOptions options) {
         return BranchBuilder.history(history.clusterIds(), history.copies(), history.others(), history.tiedByIdOnly(), options,
-            profile.apiKey());
+            BranchFinder.of(history));
     }
 
     private static CopyHistory copy(CopyId name, DirectoryScan scan, int clusterIdKey) {
@@ -67,6 +69,6 @@ public final class Replay {
             .findFirst();
         List<LogState.Sourced> sourced = events.stream().map(event -> new LogState.Sourced(event, name.name())).toList();
         return new CopyHistory(name, scan, held, LogReading.epochs(scan.segments(), events, checkpoints),
-            StateBuilder.build(held, sourced, checkpoints, bootstrap, clusterIdKey), checkpoints, bootstraps);
+            StateBuilder.build(held, new LogEvents(sourced), checkpoints, bootstrap, clusterIdKey), checkpoints, bootstraps);
     }
 }

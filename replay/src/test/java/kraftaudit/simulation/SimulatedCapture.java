@@ -43,7 +43,9 @@ public final class SimulatedCapture {
 
     /** Whether the quorum kept its promises, lost no disk without a trace, and no bug of Kafka had an effect. */
     private static boolean isLegal(Simulation history) {
-        return history.cluster.truth.broken().isEmpty() && !history.strained() && !history.cluster.truth.isMisread();
+        Truth truth = history.cluster.truth;
+        return truth.broken().isEmpty() && !truth.isExposedLost() && !history.strained() && !truth.isMisread()
+            && !truth.isMiswritten();
     }
 
     /**

@@ -46,7 +46,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         LastChange last = LastChange.of(history);
         return new ClusterAnswers(String.join(";", history.clusterIds()), history.copies().size(),
             CommittedVoters.of(history, recovery), last, RecoverFrom.of(history, recovery), PartitionLeaders.UNKNOWN,
-            Readiness.of(history, profile), Undecided.of(history, last, recovery, StoppedAnswer.of(history, profile)),
+            Readiness.of(history, profile), Undecided.of(history, last, recovery, StoppedAnswer.of(history)),
             voters(history), List.of());
     }
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
-import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -23,12 +22,12 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
     }
 
     /** Every cluster, now or at a high watermark; clusters that do not go as far have no answers. */
-    public static List<Described> of(List<ClusterReport> reports, Profile profile, OptionalLong at) {
+    public static List<Described> of(List<ClusterReport> reports, OptionalLong at) {
         return reports.stream().map(report -> {
             CaptureHistory cluster = report.cluster();
             List<Finding> findings = report.findings();
             return new Described(cluster, at.isPresent() ? Describe.at(cluster, at.getAsLong()) : Describe.now(cluster),
-                Strain.of(cluster, findings), StoppedAnswer.of(cluster, profile));
+                Strain.of(cluster, findings), StoppedAnswer.of(cluster));
         }).toList();
     }
 }

@@ -2,7 +2,6 @@ package kraftaudit.audit.answers;
 
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -21,12 +20,12 @@ public record StoppedAnswer(long provenEnd, long provenEndThen, List<Transition>
     }
 
     /** The answer for a cluster; empty if {@code --stopped} was given or would decide nothing. */
-    public static Optional<StoppedAnswer> of(CaptureHistory history, Profile profile) {
+    public static Optional<StoppedAnswer> of(CaptureHistory history) {
         if (history.options().stopped() || history.main().isEmpty()) {
             return Optional.empty();
         }
         ReplayOptions stopped = new ReplayOptions(true, history.options().highWatermark(), history.options().staticVoters());
-        CaptureHistory then = Replay.again(history, profile, stopped);
+        CaptureHistory then = Replay.again(history, stopped);
         if (then.main().isEmpty()) {
             return Optional.empty();
         }

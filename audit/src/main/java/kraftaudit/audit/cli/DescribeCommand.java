@@ -52,7 +52,7 @@ final class DescribeCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
-        List<Described> described = Described.of(Rules.checkStrains(capture), capture.profile(), high);
+        List<Described> described = Described.of(Rules.checkStrains(capture), high);
         tellOfMissing(at.outside(capture.clusters()));
         print(switch (format.format()) {
             case TEXT -> text(described, high);

@@ -346,7 +346,7 @@ public final class AuditHtml {
     }
 
     private void undecided(ClusterReport cluster) {
-        Optional<StoppedAnswer> stopped = StoppedAnswer.of(cluster.cluster(), report.profile());
+        Optional<StoppedAnswer> stopped = StoppedAnswer.of(cluster.cluster());
         List<String> lines = AuditText.undecided(cluster, stopped);
         if (lines.isEmpty()) {
             return;

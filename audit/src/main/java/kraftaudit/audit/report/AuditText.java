@@ -50,7 +50,7 @@ public final class AuditText {
             String heading = alone ? "Cluster " + name : "Cluster " + number + " of " + report.clusters().size() + ": " + name;
             findings(page, alone ? "Findings in full" : heading + ": findings in full", alone ? report.findings()
                 : cluster.findings(), paths);
-            undecided(page, cluster, StoppedAnswer.of(cluster.cluster(), report.profile()));
+            undecided(page, cluster, StoppedAnswer.of(cluster.cluster()));
             List<Strain> strains = Strain.of(cluster.cluster(), cluster.findings());
             VoterChangesText.render(page, cluster.cluster(), strains);
             VotersText.render(page, cluster.cluster(), OptionalLong.empty(), false, strains);

@@ -178,7 +178,7 @@ public final class Documents {
             report.count(Severity.IRREGULAR), report.count(Severity.NOTE));
         return new AuditDocument(SCHEMA_VERSION, Product.THIS, AnswersDocument.of(Answers.of(report)), profile(report.profile()),
             Words.verdict(report), report.worst(), counts,
-            report.clusters().stream().map(cluster -> cluster(cluster, report.profile())).toList(),
+            report.clusters().stream().map(Documents::cluster).toList(),
             report.shared().stream().map(Documents::outcome).toList(),
             report.findings().stream().map(Documents::finding).toList(),
             Words.filesNotUsed(report.capture()).stream().map(Documents::file).toList());
@@ -187,16 +187,16 @@ public final class Documents {
     /** The document of {@code voters}; branches without a span at {@code at} are left out. */
     public static VotersDocument voters(CaptureInput input, OptionalLong at) {
         return new VotersDocument(SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
-            voters(report, input.profile(), at)).toList());
+            voters(report, at)).toList());
     }
 
-    private static ClusterVoters voters(ClusterReport report, Profile profile, OptionalLong at) {
+    private static ClusterVoters voters(ClusterReport report, OptionalLong at) {
         CaptureHistory cluster = report.cluster();
         return new ClusterVoters(Words.clusterId(cluster), cluster.copies().stream().map(Documents::copy).toList(),
             cluster.branches().stream().map(branch -> branch(cluster, branch, at))
             .filter(b -> at.isEmpty() || !b.committedVoters().isEmpty())
                 .toList(), Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
-            StoppedAnswer.of(cluster, profile).map(DescribeDocuments::stopped));
+            StoppedAnswer.of(cluster).map(DescribeDocuments::stopped));
     }
 
     /** The document of {@code rules}. */
@@ -211,7 +211,7 @@ public final class Documents {
         return new ProfileDocument(profile.name(), profile.apiKey(), profile.firstLevel(), profile.provisional());
     }
 
-    private static ClusterDocument cluster(ClusterReport report, Profile profile) {
+    private static ClusterDocument cluster(ClusterReport report) {
         CaptureHistory cluster = report.cluster();
         return new ClusterDocument(report.clusterId(), cluster.clusterIds(), cluster.conflict(), cluster.tiedByIdOnly(),
             cluster.copies().stream().map(Documents::copy).toList(),
@@ -219,7 +219,7 @@ public final class Documents {
             cluster.branches().stream().map(branch -> branch(cluster, branch, OptionalLong.empty())).toList(),
             Transitions.of(cluster).stream().map(ChangeDocuments::change).toList(),
             Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
-            StoppedAnswer.of(cluster, profile).map(DescribeDocuments::stopped),
+            StoppedAnswer.of(cluster).map(DescribeDocuments::stopped),
             cluster.main().map(branch -> clusterIds(ClusterIdRecords.of(branch.state()))).orElse(List.of()),
             report.outcomes().stream().map(Documents::outcome).toList());
     }

@@ -44,7 +44,7 @@ public final class VotersText {
                 AnswersText.answer(page, CommittedVoters.of(cluster));
             }
             render(page, cluster, at, true, Strain.of(cluster, report.findings()));
-            StoppedAnswer.of(cluster, input.profile()).filter(stopped -> at.isEmpty() || at.getAsLong() > stopped.provenEnd())
+            StoppedAnswer.of(cluster).filter(stopped -> at.isEmpty() || at.getAsLong() > stopped.provenEnd())
                 .ifPresent(stopped -> page.line(2, 6, VoterChangesText.stopped(stopped).get(0)));
             if (report != reports.get(reports.size() - 1)) {
                 page.blank();

@@ -49,7 +49,7 @@ final class ClusterIdPresence {
         if (!there.known() || there.value().isPresent()) {
             return Optional.empty();
         }
-        for (Step<String> step : ClusterIdRecords.within(ids, begin + 1, support.end())) {
+        for (Step<String> step : ids.within(begin + 1, support.end())) {
             if (step.value().isPresent() || !step.known()) {
                 boolean one = step.known() && records.levelRecord(support.from()).map(records::isBeside).orElse(false);
                 return one ? Optional.empty() : Optional.of(new Absence(begin + 1, step.offset(),
@@ -71,7 +71,7 @@ final class ClusterIdPresence {
 
     /** Reports what is unknown about the id while the level supports it. */
     private static void support(Steps<String> ids, ClusterIdRecords.Support support, Verdict verdict) {
-        for (Step<String> step : ClusterIdRecords.within(ids, support.from().offset(), support.end())) {
+        for (Step<String> step : ids.within(support.from().offset(), support.end())) {
             if (!step.known()) {
                 verdict.undecided("which cluster id is recorded from offset " + step.offset()
                     + " on, as parts of the log are missing");

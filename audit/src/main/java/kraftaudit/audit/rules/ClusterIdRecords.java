@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.Outcome;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
@@ -21,10 +22,7 @@ import kraftaudit.replay.copy.Transaction;
 /** The ClusterIdRecords of a log that take effect, and how they relate to its metadata.version records. */
 public final class ClusterIdRecords {
     private final LogState state;
-    /** By the offset of their begin record. */
-    private final TreeMap<Long, Transaction> transactions = new TreeMap<>();
-    private final Map<Long, RecordAt> levelRecords = new HashMap<>();
-    /** From base offset to the last metadata.version record in the batch. Those in transactions are ignored. */
+    /** A cache of {@link #lastLevel}, since a batch can have thousands of records. */
     private final Map<Long, Long> lastLevels = new HashMap<>();
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final List<LogState.Sourced> applied = new ArrayList<>();
@@ -34,16 +32,8 @@ public final class ClusterIdRecords {
 
     private ClusterIdRecords(LogState state) {
         this.state = state;
-        state.transactions().forEach(t -> transactions.put(t.begin().at().offset(), t));
-        for (LogState.Sourced sourced : state.events().of(Event.FeatureLevel.class, Event.ClusterId.class,
-            Event.LeaderChange.class)) {
+        for (LogState.Sourced sourced : state.events().of(Event.ClusterId.class, Event.LeaderChange.class)) {
             RecordAt at = sourced.event().at();
-            if (sourced.event() instanceof Event.FeatureLevel level && level.name().equals(LogState.METADATA_VERSION)) {
-                levelRecords.put(at.offset(), at);
-                if (transaction(at).isEmpty()) {
-                    lastLevels.merge(at.baseOffset(), at.offset(), Math::max);
-                }
-            }
             if (sourced.event() instanceof Event.ClusterId) {
                 Optional<Transaction> transaction = transaction(at);
                 if (transaction.map(t -> t.outcome() == Transaction.Outcome.ENDED).orElse(true)) {
@@ -77,7 +67,21 @@ public final class ClusterIdRecords {
     /** The level after everything was applied that was appended together with a record: its transaction or its batch. */
     Step<Integer> levelBeside(RecordAt at) {
         long until = transaction(at).flatMap(Transaction::end).map(RecordAt::offset).orElse(at.offset());
-        return level().at(Math.max(until, lastLevels.getOrDefault(at.baseOffset(), until)));
+        return level().at(Math.max(until, lastLevels.computeIfAbsent(at.baseOffset(), this::lastLevel)));
+    }
+
+    /** The offset of the last metadata.version record in a batch, or -1. Those in transactions are ignored. */
+    private long lastLevel(long baseOffset) {
+        return levels(baseOffset, at -> at.baseOffset() == baseOffset).filter(at -> transaction(at).isEmpty())
+            .mapToLong(RecordAt::offset).max().orElse(-1);
+    }
+
+    /** The metadata.version records from an offset on, as long as a condition holds. */
+    private Stream<RecordAt> levels(long from, Predicate<RecordAt> within) {
+        return state.events().from(from).stream().map(LogState.Sourced::event)
+            .takeWhile(event -> within.test(event.at()))
+            .filter(event -> event instanceof Event.FeatureLevel level && level.name().equals(LogState.METADATA_VERSION))
+            .map(Event::at);
     }
 
     Steps<Integer> level() {
@@ -92,8 +96,9 @@ public final class ClusterIdRecords {
 
     /** The transaction that contains a record. Begin and end records belong to none. */
     private Optional<Transaction> transaction(RecordAt at) {
-        return Optional.ofNullable(transactions.lowerEntry(at.offset())).map(Map.Entry::getValue)
-            .filter(t -> holds(t, at.offset()));
+        List<Transaction> all = state.transactions();
+        int next = Sorted.first(all.size(), i -> all.get(i).begin().at().offset() >= at.offset());
+        return next == 0 ? Optional.empty() : Optional.of(all.get(next - 1)).filter(t -> holds(t, at.offset()));
     }
 
     private static boolean holds(Transaction transaction, long offset) {
@@ -104,17 +109,7 @@ public final class ClusterIdRecords {
 
     /** The metadata.version record that caused a step. */
     Optional<RecordAt> levelRecord(Step<Integer> step) {
-        return Optional.ofNullable(levelRecords.get(step.record().offset()));
-    }
-
-    /** The steps with offsets in {@code [from, to)}. */
-    static <T> List<Step<T>> within(Steps<T> steps, long from, long to) {
-        return steps.steps().subList(firstAtOrAbove(steps, from),
-            Math.max(firstAtOrAbove(steps, from), firstAtOrAbove(steps, to)));
-    }
-
-    private static int firstAtOrAbove(Steps<?> steps, long offset) {
-        return Sorted.first(steps.steps().size(), i -> steps.steps().get(i).offset() >= offset);
+        return levels(step.record().offset(), at -> at.offset() == step.record().offset()).findFirst();
     }
 
     /**

@@ -3,23 +3,22 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
@@ -231,16 +230,14 @@ final class LevelRules {
         if (of == null || on == null) {
             return;
         }
-        Map<Long, Long> ends = batchEnds(own.branch().state());
-        SortedSet<Long> changes = new TreeSet<>();
-        of.steps().forEach(s -> changes.add(s.offset()));
-        on.steps().forEach(s -> changes.add(s.offset()));
+        List<LogState.Sourced> levels = own.events().of(Event.FeatureLevel.class);
+        long[] changes = LongStream.concat(changes(of, own), changes(on, own)).sorted().distinct().toArray();
         for (long offset : changes) {
             Step<Integer> level = of.at(offset);
-            if (!own.has(offset) || level.value().orElse(0) < dependency.from()) {
+            if (level.value().orElse(0) < dependency.from()) {
                 continue;
             }
-            Step<Integer> needed = on.at(ends.getOrDefault(offset, offset));
+            Step<Integer> needed = on.at(lastOfBatch(levels, offset));
             if (!needed.known()) {
                 verdict.undecided("whether " + dependency.on() + " at " + offset + " is high enough for " + dependency.feature());
                 continue;
@@ -257,16 +254,23 @@ final class LevelRules {
         }
     }
 
+    /** The offsets at which a level becomes another. */
+    private static LongStream changes(Steps<Integer> level, ClusterInput.Own own) {
+        List<Step<Integer>> steps = level.steps();
+        return IntStream.range(0, steps.size()).filter(i -> i == 0 || steps.get(i).value().isEmpty()
+            || !steps.get(i).value().equals(steps.get(i - 1).value())).mapToLong(i -> steps.get(i).offset()).filter(own::has);
+    }
+
     /**
-     * For the offset of each feature level record, the last one in its batch. The levels of one request are in one batch, in
+     * If there is a feature level record at an offset, the last one in its batch. The levels of one request are in one batch, in
      * any order.
      */
-    private static Map<Long, Long> batchEnds(LogState state) {
-        Map<Long, Long> byBase = new HashMap<>();
-        Map<Long, Long> ends = new HashMap<>();
-        List<RecordAt> levels = state.events().only(Event.FeatureLevel.class).map(Event::at).toList();
-        levels.forEach(at -> byBase.merge(at.baseOffset(), at.offset(), Math::max));
-        levels.forEach(at -> ends.put(at.offset(), byBase.get(at.baseOffset())));
-        return ends;
+    private static long lastOfBatch(List<LogState.Sourced> levels, long offset) {
+        int index = Sorted.first(levels.size(), i -> levels.get(i).event().at().offset() >= offset);
+        if (index == levels.size() || levels.get(index).event().at().offset() != offset) {
+            return offset;
+        }
+        int next = Sorted.first(levels.size(), i -> levels.get(i).event().at().baseOffset() > offset);
+        return levels.get(next - 1).event().at().offset();
     }
 }

@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -17,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Registrations;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Describe;
@@ -152,13 +150,11 @@ final class RegistrationRules {
      *
      * @param all from the lowest to the highest: most nodes support them all, and need no further look
      */
-    private record Levels(NavigableMap<Long, Step<Integer>> byOffset, VersionRange all) {
+    private record Levels(Steps<Integer> steps, VersionRange all) {
         static Levels of(Steps<Integer> steps) {
-            NavigableMap<Long, Step<Integer>> byOffset = new TreeMap<>();
-            steps.steps().forEach(step -> byOffset.put(step.offset(), step));
-            IntSummaryStatistics levels = steps.steps().stream().flatMap(step -> step.value().stream())
-                .filter(Levels::isInForce).mapToInt(level -> level).summaryStatistics();
-            return new Levels(byOffset, new VersionRange(levels.getMin(), levels.getMax()));
+            IntSummaryStatistics levels = steps.steps().stream().mapToInt(step -> step.value().orElse(0))
+                .filter(Levels::isInForce).summaryStatistics();
+            return new Levels(steps, new VersionRange(levels.getMin(), levels.getMax()));
         }
 
         private static boolean isInForce(int level) {
@@ -175,8 +171,7 @@ final class RegistrationRules {
             if (areIn(range)) {
                 return Optional.empty();
             }
-            long from = byOffset.floorKey(Math.max(node.from(), -1));
-            return byOffset.subMap(from, true, Math.max(from, node.to()), false).values().stream()
+            return steps.within(steps.at(node.from()).offset(), node.to()).stream()
                 .filter(s -> s.value().filter(level -> isInForce(level) && !range.contains(level)).isPresent()).findFirst();
         }
     }

@@ -370,14 +370,14 @@ public class CompareTest {
     @Test
     void whatStoppedWouldDecide() {
         CaptureHistory history = Read.sample(ReplayOptions.NONE, "static-to-dynamic");
-        StoppedAnswer answer = StoppedAnswer.of(history, Profiles.builtIn().get(0)).orElseThrow();
+        StoppedAnswer answer = StoppedAnswer.of(history).orElseThrow();
         assertEquals(40, answer.provenEndThen());
         assertEquals(List.of(28L, 29L), answer.decided().stream().map(Transition::offset).toList());
         assertTrue(answer.decided().stream().allMatch(t -> t.status() == Status.PROVEN));
-        assertTrue(StoppedAnswer.of(Read.sample(Read.STOPPED, "static-to-dynamic"), Profiles.builtIn().get(0)).isEmpty());
-        assertTrue(StoppedAnswer.of(Read.sample(ReplayOptions.NONE, "reconfiguration"), Profiles.builtIn().get(0)).isEmpty(),
+        assertTrue(StoppedAnswer.of(Read.sample(Read.STOPPED, "static-to-dynamic")).isEmpty());
+        assertTrue(StoppedAnswer.of(Read.sample(ReplayOptions.NONE, "reconfiguration")).isEmpty(),
             "118 is proven already");
-        assertTrue(StoppedAnswer.of(Read.sample(ReplayOptions.NONE, "static-to-dynamic", "node1"), Profiles.builtIn().get(0))
+        assertTrue(StoppedAnswer.of(Read.sample(ReplayOptions.NONE, "static-to-dynamic", "node1"))
             .isEmpty(),
             "one copy is not the whole quorum");
     }

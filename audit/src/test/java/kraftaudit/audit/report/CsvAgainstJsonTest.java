@@ -184,7 +184,7 @@ class CsvAgainstJsonTest {
     @MethodSource("kraftaudit.written.Samples#names")
     void describe(String sample) throws Exception {
         CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
-        List<Described> described = Described.of(Rules.checkStrains(capture), capture.profile(), OptionalLong.empty());
+        List<Described> described = Described.of(Rules.checkStrains(capture), OptionalLong.empty());
         List<List<String>> rows = parse(DescribeCsv.render(described, true));
         assertEquals(DescribeCsv.HEADER, rows.get(0));
         List<List<String>> told = new ArrayList<>();

@@ -218,10 +218,12 @@ final class FileScan {
     }
 
     private void record(RecordAt where) {
-        RecordFrames frame = batches.frame();
-        if (!batches.isUsual()) {
-            remarkFrame(where, frame);
+        if (batches.isUsual()) {
+            data(where);
+            return;
         }
+        RecordFrames frame = batches.frame();
+        remarkFrame(where, frame);
         if (batches.isControl()) {
             control(where, frame);
         } else if (frame.valueLength < 1) {

@@ -18,7 +18,7 @@ public enum FileKind {
     META_PROPERTIES(true, "meta.properties"),
     CLEAN_SHUTDOWN(true, "clean shutdown marker of a broker"),
     COPY_NOTES(true, "notes that kraft-audit collect made while copying"),
-    OFFSET_INDEX(false, "offset index: derived from the segment"),
+    OFFSET_INDEX(false, "offset index: only shows how far the log went"),
     TIME_INDEX(false, "time index: derived from the segment"),
     TRANSACTION_INDEX(false, "transaction index: the metadata log does not use it"),
     PRODUCER_SNAPSHOT(false, "producer state, not a KRaft checkpoint"),

@@ -139,7 +139,7 @@ public sealed interface Event {
     }
 
     /**
-     * The first record of its type and version in this file, or since the file's last metadata.version record. Not reported
+     * The first record of its type and version in this file, or since metadata.version last changed in it. Not reported
      * for types and versions without a schema.
      */
     record FirstOfType(RecordAt at, int apiKey, int version) implements Event {

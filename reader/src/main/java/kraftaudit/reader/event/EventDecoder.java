@@ -38,8 +38,9 @@ public final class EventDecoder {
     private final Events made = new Events(values);
     private final Set<Integer> seen = new HashSet<>();
     private final Map<Integer, Integer> unknownKept = new HashMap<>();
-    private final RepeatedRegistrations registrations = new RepeatedRegistrations();
+    private final RepeatedRecords known = new RepeatedRecords();
     private boolean framed;
+    private OptionalInt lastLevel = OptionalInt.empty();
 
     /** @param schemas the schemas without the profile; {@code withProfile} has them with it */
     public EventDecoder(Schemas schemas, Schemas withProfile, Profile profile, RemarkList remarks) {
@@ -81,11 +82,11 @@ public final class EventDecoder {
         int version = decoder.version().orElseThrow();
         Head head = new Head(apiKey, version, (byte) 0, false);
         int message = value.index();
-        Optional<Event> repeated = registrations.find(apiKey, start, value, at);
+        Optional<Event> repeated = known.find(apiKey, start, value, at);
         if (repeated.isPresent()) {
             first(at, apiKey, version, events);
             events.add(repeated.get());
-            return head;
+            return after(repeated.get(), head);
         }
         if (!AUDITED.contains(apiKey) && apiKey != profile.apiKey()) {
             List<RecordSchema> layouts = withProfile.layouts(apiKey, version);
@@ -124,14 +125,23 @@ public final class EventDecoder {
         events.add(event);
         value.moveTo(message);
         if (!decoder.odd()) {
-            registrations.keep(event, start, value);
+            known.keep(event, start, value);
         }
         lookalike(at, apiKey, version, value, events);
-        boolean resets = event instanceof Event.FeatureLevel level && level.name().equals("metadata.version");
-        if (resets) {
+        return after(event, head);
+    }
+
+    /** When metadata.version changes, all types count as not yet seen. A record that repeats the level changes nothing. */
+    private Head after(Event event, Head head) {
+        if (event instanceof Event.AbortTransaction) {
+            lastLevel = OptionalInt.empty();
+        } else if (event instanceof Event.FeatureLevel level && level.name().equals("metadata.version")
+            && !lastLevel.equals(OptionalInt.of(level.level()))) {
+            lastLevel = OptionalInt.of(level.level());
             seen.clear();
+            return new Head(head.apiKey(), head.version(), (byte) 0, true);
         }
-        return new Head(apiKey, version, (byte) 0, resets);
+        return head;
     }
 
     private void first(RecordAt at, int apiKey, int version, List<Event> events) {

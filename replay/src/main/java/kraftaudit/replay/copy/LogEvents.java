@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
 import java.util.stream.Stream;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 
 /**
@@ -43,7 +44,9 @@ public final class LogEvents extends AbstractList<LogState.Sourced> implements R
             wanted.or(byType.getOrDefault(type, new BitSet()));
         }
         List<LogState.Sourced> found = new ArrayList<>(wanted.cardinality());
-        wanted.stream().forEach(i -> found.add(all.get(i)));
+        for (int i = wanted.nextSetBit(0); i >= 0; i = wanted.nextSetBit(i + 1)) {
+            found.add(all.get(i));
+        }
         return found;
     }
 
@@ -53,7 +56,7 @@ public final class LogEvents extends AbstractList<LogState.Sourced> implements R
     }
 
     /** The events from an offset on. */
-    public LogEvents from(long offset) {
-        return new LogEvents(all.stream().filter(sourced -> sourced.event().at().offset() >= offset).toList());
+    public List<LogState.Sourced> from(long offset) {
+        return all.subList(Sorted.first(all.size(), i -> all.get(i).event().at().offset() >= offset), all.size());
     }
 }

@@ -3,12 +3,13 @@ package kraftaudit.replay.copy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
@@ -30,16 +31,12 @@ public final class StateBuilder {
     private final int clusterIdKey;
     private final List<Transaction> transactions = new ArrayList<>();
 
-    /** A value written in the log, and the offset from which it counts. */
-    private record Change<T>(long offset, boolean known, Optional<T> value, Cause cause, Cause record) {
-    }
-
     private record Effective(LogState.Sourced sourced, Cause cause) {
     }
 
-    private StateBuilder(HeldOffsets held, List<LogState.Sourced> events, List<CheckpointFacts> checkpoints, int clusterIdKey) {
+    private StateBuilder(HeldOffsets held, LogEvents events, List<CheckpointFacts> checkpoints, int clusterIdKey) {
         this.held = held;
-        this.events = new LogEvents(events);
+        this.events = events;
         this.checkpoints = checkpoints.stream().filter(CheckpointFacts::usable)
             .sorted(Comparator.comparing(CheckpointFacts::id).thenComparing(CheckpointFacts::copy)).toList();
         this.clusterIdKey = clusterIdKey;
@@ -51,13 +48,19 @@ public final class StateBuilder {
      * @param bootstrap    zero checkpoint of the first leader, or of any copy if the leader's is missing
      * @param clusterIdKey api key of the profile
      */
-    public static LogState build(HeldOffsets held, List<LogState.Sourced> events, List<CheckpointFacts> checkpoints,
+    public static LogState build(HeldOffsets held, LogEvents events, List<CheckpointFacts> checkpoints,
                          Optional<CheckpointFacts> bootstrap, int clusterIdKey) {
         return new StateBuilder(held, events, checkpoints, clusterIdKey).state(bootstrap);
     }
 
     private LogState state(Optional<CheckpointFacts> bootstrap) {
-        List<Effective> effective = applyTransactions();
+        Map<String, List<Effective>> levels = new HashMap<>();
+        List<Effective> effective = new ArrayList<>();
+        // Sorted by feature in one pass, because a log can name thousands of features.
+        for (Effective e : applyTransactions()) {
+            (e.sourced().event() instanceof Event.FeatureLevel level
+                ? levels.computeIfAbsent(level.name(), name -> new ArrayList<>()) : effective).add(e);
+        }
         boolean bornDynamic = bornDynamic();
         Steps<VoterSet> voters = steps(
             first(bootstrap, bornDynamic, c -> c.voters()),
@@ -70,7 +73,8 @@ public final class StateBuilder {
             : Optional.empty()),
             c -> boxed(c.kraftVersion()));
         List<Effective> undecodable = effective.stream().filter(e -> e.sourced().event() instanceof Event.Undecodable).toList();
-        Map<String, List<Effective>> levels = byFeature(effective, undecodable);
+        // A record that cannot be decoded can belong to any feature.
+        levels.values().forEach(records -> records.addAll(0, undecodable));
         Map<String, Steps<Integer>> features = new TreeMap<>();
         for (String name : featureNames()) {
             features.put(name, steps(logBegin(),
@@ -84,27 +88,13 @@ public final class StateBuilder {
         return new LogState(voters, kraftVersion, new TreeMap<>(features), clusterId, transactions, events);
     }
 
-    /**
-     * The records of each feature, collected in one pass because a log can name thousands of features. Records that cannot be
-     * decoded are in every list, since they can belong to any feature.
-     */
-    private static Map<String, List<Effective>> byFeature(List<Effective> effective, List<Effective> undecodable) {
-        Map<String, List<Effective>> levels = new HashMap<>();
-        effective.forEach(e -> {
-            if (e.sourced().event() instanceof Event.FeatureLevel level) {
-                levels.computeIfAbsent(level.name(), name -> new ArrayList<>(undecodable)).add(e);
-            }
-        });
-        return levels;
-    }
-
     private static Optional<Integer> boxed(OptionalInt value) {
         return value.isPresent() ? Optional.of(value.getAsInt()) : Optional.empty();
     }
 
     /** Feature names in the log and the checkpoints. kraft.version is a control record, never a data feature. */
-    private TreeSet<String> featureNames() {
-        TreeSet<String> names = new TreeSet<>();
+    private Set<String> featureNames() {
+        Set<String> names = new HashSet<>();
         events.only(Event.FeatureLevel.class).forEach(level -> names.add(level.name()));
         checkpoints.forEach(c -> names.addAll(c.features().keySet()));
         names.remove("kraft.version");
@@ -176,7 +166,11 @@ public final class StateBuilder {
                 open = Optional.of(begin);
             } else if (event instanceof Event.EndTransaction && open.isPresent()) {
                 Cause end = cause(sourced);
-                waiting.forEach(h -> effective.add(new Effective(h, end)));
+                for (LogState.Sourced one : waiting) {
+                    if (setsValue(one.event())) {
+                        effective.add(new Effective(one, end));
+                    }
+                }
                 close(open.get(), Optional.of(event.at()), Transaction.Outcome.ENDED, waiting);
                 open = Optional.empty();
             } else if (event instanceof Event.AbortTransaction && open.isPresent()) {
@@ -197,7 +191,9 @@ public final class StateBuilder {
 
     private void close(Event.BeginTransaction begin, Optional<RecordAt> end, Transaction.Outcome outcome,
         List<LogState.Sourced> waiting) {
-        transactions.add(new Transaction(begin, end, outcome, waiting.stream().map(LogState.Sourced::event).toList()));
+        List<Event> inside = new ArrayList<>(waiting.size());
+        waiting.forEach(sourced -> inside.add(sourced.event()));
+        transactions.add(new Transaction(begin, end, outcome, inside));
         waiting.clear();
     }
 
@@ -216,17 +212,17 @@ public final class StateBuilder {
 
     // ---- one kind of value ----
 
-    private <T> List<Change<T>> changes(List<Effective> effective, int key, Function<Event, Optional<T>> value) {
-        List<Change<T>> changes = new ArrayList<>();
+    private <T> List<Step<T>> changes(List<Effective> effective, int key, Function<Event, Optional<T>> value) {
+        List<Step<T>> changes = new ArrayList<>();
         for (Effective e : effective) {
             Event event = e.sourced().event();
             Optional<T> written = value.apply(event);
             if (written.isPresent()) {
-                changes.add(new Change<>(e.cause().offset(), true, written, e.cause(), cause(e.sourced())));
+                changes.add(new Step<>(e.cause().offset(), true, written, e.cause(), cause(e.sourced())));
             } else if (event instanceof Event.Undecodable undecodable && hides(undecodable, key)) {
                 Cause unknown = new Cause(Cause.Kind.UNKNOWN, e.sourced().copy(), event.at().place(), event.at().offset(),
                     event.at().epoch(), event.at().timestamp());
-                changes.add(new Change<>(event.at().offset(), false, Optional.empty(), unknown, unknown));
+                changes.add(new Step<>(event.at().offset(), false, Optional.empty(), unknown, unknown));
             }
         }
         return changes;
@@ -243,13 +239,13 @@ public final class StateBuilder {
     }
 
     /** Merges records, checkpoints and gaps into steps. */
-    private <T> Steps<T> steps(Step<T> first, List<Change<T>> changes, Function<CheckpointFacts, Optional<T>> recorded) {
-        List<Change<T>> all = new ArrayList<>(changes);
+    private <T> Steps<T> steps(Step<T> first, List<Step<T>> changes, Function<CheckpointFacts, Optional<T>> recorded) {
+        List<Step<T>> all = new ArrayList<>(changes);
         for (EpochRange gap : held.gaps()) {
             Cause cause = boundary(Cause.Kind.UNKNOWN, gap.baseOffset());
-            all.add(new Change<>(gap.baseOffset(), false, Optional.empty(), cause, cause));
+            all.add(new Step<>(gap.baseOffset(), false, Optional.empty(), cause, cause));
         }
-        all.sort(Comparator.comparingLong(Change::offset));
+        all.sort(Comparator.comparingLong(Step::offset));
         Steps.Builder<T> steps = new Steps.Builder<>(first);
         int next = 0;
         for (CheckpointFacts checkpoint : checkpoints) {
@@ -271,9 +267,9 @@ public final class StateBuilder {
         return steps.build();
     }
 
-    private static <T> void add(Steps.Builder<T> steps, Change<T> change) {
+    private static <T> void add(Steps.Builder<T> steps, Step<T> change) {
         if (change.known() || steps.last().known()) {
-            steps.add(new Step<>(change.offset(), change.known(), change.value(), change.cause(), change.record()));
+            steps.add(change);
         }
     }
 

@@ -26,6 +26,15 @@ public record Steps<T>(List<Step<T>> steps) {
         return steps.get(Math.max(0, Sorted.first(steps.size(), i -> steps.get(i).offset() > offset) - 1));
     }
 
+    /** The steps with offsets in {@code [from, to)}. */
+    public List<Step<T>> within(long from, long to) {
+        return steps.subList(firstAtOrAbove(from), firstAtOrAbove(Math.max(from, to)));
+    }
+
+    private int firstAtOrAbove(long offset) {
+        return Sorted.first(steps.size(), i -> steps.get(i).offset() >= offset);
+    }
+
     /** Collects steps in ascending order. If two have the same offset, the later one replaces the earlier. */
     static final class Builder<T> {
         private final List<Step<T>> steps = new ArrayList<>();
