@@ -10,6 +10,7 @@ import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -39,7 +40,7 @@ final class WholeQuorumProof {
         List<Succession.Standing> winners = Succession.winners(quorum, electors.get(), firmEnd);
         long end = winners.stream().mapToLong(w -> Math.min(w.end(), quorum.shared(w.log()))).min().orElse(0);
         OptionalInt epoch = end < 1 ? OptionalInt.empty() : quorum.branch().held().epochAt(end - 1);
-        if (epoch.isEmpty()) {
+        if (epoch.isEmpty() || isOutdated(electors.get(), winners)) {
             return Optional.empty();
         }
         List<Evidence> evidence = electors.get().stream().map(Succession.Elector::copy)
@@ -68,8 +69,7 @@ final class WholeQuorumProof {
             for (VoterSet set : setsFrom(copy)) {
                 for (Voter voter : set.voters()) {
                     List<CopyHistory> copies = quorum.copiesOf(voter);
-                    // A log that was not read to its end can hold records that the others lack.
-                    if (copies.size() != 1 || !copies.get(0).scan().readWholeLog() || broken(copies.get(0).held())) {
+                    if (copies.size() != 1) {
                         return Optional.empty();
                     }
                     if (electors.stream().noneMatch(e -> e.voter().sameVoter(voter))) {
@@ -78,7 +78,24 @@ final class WholeQuorumProof {
                 }
             }
         }
-        return electors.isEmpty() ? Optional.empty() : Optional.of(electors);
+        return Optional.of(electors).filter(all -> !all.isEmpty() && all.stream().allMatch(e -> isComplete(e.copy())));
+    }
+
+    /** A log that was not copied or read to its end can hold records that the others lack. */
+    private boolean isComplete(CopyHistory copy) {
+        return copy.scan().readWholeLog() && !broken(copy.held()) && !MissingRecords.of(copy, quorum.copies()).atEnd();
+    }
+
+    /**
+     * Whether a quorum-state names a leader, later than every record, whose log here cannot win. It did win, so this is not the
+     * log that it had.
+     */
+    private boolean isOutdated(List<Succession.Elector> electors, List<Succession.Standing> winners) {
+        int last = electors.stream().mapToInt(e -> Succession.whole(e).lastEpoch()).max().orElse(-1);
+        return quorum.copies().stream().flatMap(copy -> Quorum.quorumState(copy).stream())
+            .filter(state -> state.leaderEpoch() > last).flatMapToInt(state -> state.leaderId().stream())
+            .anyMatch(leader -> winners.stream().noneMatch(w -> w.elector().voter().id() == leader
+                && w.log() == w.elector().copy()));
     }
 
     /**

@@ -11,6 +11,9 @@ import java.io.PrintStream;
  * </pre>
  */
 public final class Campaign {
+    /** A line of progress is printed after this many histories. */
+    private static final int PROGRESS = 10_000;
+
     private Campaign() {
     }
 
@@ -41,6 +44,9 @@ public final class Campaign {
         try (Pipe pipe = new Pipe()) {
             for (long seed = firstSeed; seed < firstSeed + histories; seed++) {
                 one(new Simulation(seed, false), pipe, figures);
+                if ((seed - firstSeed + 1) % PROGRESS == 0) {
+                    System.err.println(seed - firstSeed + 1 + " histories, " + figures.faults().size() + " false claims");
+                }
             }
         }
     }
