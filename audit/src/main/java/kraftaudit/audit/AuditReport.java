@@ -59,7 +59,7 @@ public record AuditReport(Capture capture, Profile profile, List<ClusterReport> 
 
     /** Number of findings of a severity. */
     public long count(Severity severity) {
-        return findings().stream().filter(f -> f.severity() == severity).count();
+        return findings().stream().filter(f -> f.severity() == severity).mapToLong(Finding::count).sum();
     }
 
     /** Number of outcomes of a kind. */

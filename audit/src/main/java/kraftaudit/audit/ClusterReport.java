@@ -1,6 +1,8 @@
 package kraftaudit.audit;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.replay.CaptureHistory;
 
@@ -21,6 +23,12 @@ public record ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, 
     /** Collects the findings of the outcomes. */
     public ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, PartitionLeaders leaders) {
         this(cluster, outcomes, Audit.findingsOf(outcomes), leaders);
+    }
+
+    /** Names of the copies with a checkpoint whose state is wrong (C11). */
+    public Set<String> wrongCheckpoints() {
+        return findings.stream().filter(finding -> finding.ruleId().equals("C11") && finding.severity() != Severity.NOTE)
+            .map(finding -> finding.where().copy()).collect(Collectors.toSet());
     }
 
     /** The cluster id for outputs, from meta.properties. Several are joined by {@code ;}, and it is empty if none is known. */

@@ -9,8 +9,14 @@ package kraftaudit.audit;
  * @param subject  what is judged, such as {@code voter 2} or {@code metadata.version 34}
  * @param expected what the rule wants, a clause without a full stop; empty if the title says it all
  * @param found    what is there, a clause without a full stop
+ * @param count    1, unless it also stands for the further findings of its rule and severity, which were not kept
  */
-public record Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found) {
+public record Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found, long count) {
+    /** A single finding. */
+    public Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found) {
+        this(rule, severity, where, subject, expected, found, 1);
+    }
+
     /** Id of the rule. */
     public String ruleId() {
         return rule.id();

@@ -1,8 +1,10 @@
 package kraftaudit.audit;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,8 +25,9 @@ public final class Verdict {
     private final Set<String> absences = new LinkedHashSet<>();
     private String otherwise = "";
     private long examined;
-    private long more;
-    private Finding gravestOfMore;
+    /** Of the findings that are not kept, the first of each severity, and how many there are. */
+    private final Map<Severity, Finding> firstOfMore = new EnumMap<>(Severity.class);
+    private final Map<Severity, Long> more = new EnumMap<>(Severity.class);
 
     /**
      * @param tentative whether the rule depends on a profile that no release follows yet; then no finding is worse than
@@ -59,10 +62,8 @@ public final class Verdict {
             findings.add(finding);
             return;
         }
-        more++;
-        if (gravestOfMore == null || finding.severity().compareTo(gravestOfMore.severity()) < 0) {
-            gravestOfMore = finding;
-        }
+        firstOfMore.putIfAbsent(finding.severity(), finding);
+        more.merge(finding.severity(), 1L, Long::sum);
     }
 
     /** Something that the files do not decide. */
@@ -83,12 +84,12 @@ public final class Verdict {
     Outcome outcome() {
         String doubt = doubts.stream().limit(DOUBTS_SHOWN).collect(Collectors.joining("; "))
             + (doubts.size() > DOUBTS_SHOWN ? "; and " + (doubts.size() - DOUBTS_SHOWN) + " more of this kind" : "");
-        if (gravestOfMore != null) {
-            findings.add(new Finding(rule, gravestOfMore.severity(), gravestOfMore.where(), gravestOfMore.subject(),
-                gravestOfMore.expected(),
-                gravestOfMore.found() + (more > 1 ? "; and " + (more - 1) + " more findings of this rule, none graver" : "")));
-            gravestOfMore = null;
-        }
+        more.forEach((severity, count) -> {
+            Finding first = firstOfMore.get(severity);
+            findings.add(new Finding(rule, severity, first.where(), first.subject(), first.expected(),
+                first.found() + (count > 1 ? "; and " + (count - 1) + " more findings of this rule, none graver" : ""), count));
+        });
+        more.clear();
         if (!findings.isEmpty()) {
             return new Outcome.Broken(findings, examined, doubt);
         }

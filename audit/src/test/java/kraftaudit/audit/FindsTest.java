@@ -26,6 +26,8 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.written.Batches;
+import kraftaudit.written.NodeFiles;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
@@ -53,7 +55,63 @@ class FindsTest {
         Finding ahead = Auditing.finding(audit("finds/controllers-copied-earlier"), "R07");
         assertEquals(Severity.NOTE, ahead.severity());
         assertTrue(ahead.found().endsWith("they were copied long before it, or lost the rest"), ahead.found());
-        run(0, "audit", Samples.folder("finds/controllers-copied-earlier"));
+        assertTrue(run(0, "audit", Samples.folder("finds/controllers-copied-earlier")).startsWith("It is undecided whether"));
+    }
+
+    /** Node 1 wrote on while the others elected node 2, which added a voter at one of these offsets. */
+    @Test
+    void theDangerOfASplitQuorumComesFirst(@TempDir Path capture) {
+        WrittenLog shared = WrittenLog.of("static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; begin + mv 33 + end");
+        shared.then("noop 4").node("kRaftAuditSampleClust0", 1, 1).write(capture.resolve("node1"));
+        shared.then("lead 2 by 2 3; voters 1 2 3 4; noop").node("kRaftAuditSampleClust0", 2, 2).write(capture.resolve("node2"));
+        String report = run(0, "audit", capture);
+        assertTrue(report.startsWith("Restart node1 once it has caught up") && report.contains("Let the node catch up"), report);
+    }
+
+    @Test
+    void findingsThatAreNotKeptAreCounted(@TempDir Path capture) {
+        int gaps = 1200;
+        WrittenLog log = WrittenLog.of("lead 1 + kraft 1 + voters 1; begin + mv 33 + end; noop " + 2 * gaps);
+        byte[][] batches = new byte[gaps + 1][];
+        Arrays.setAll(batches, i -> i == 0 ? log.bytes(0, 6) : log.bytes(5 + 2 * i, 6 + 2 * i));
+        log.node("kRaftAuditSampleClust0", 1, 1).segment(0, Batches.join(batches)).write(capture.resolve("node1"));
+        String report = run(1, "audit", capture);
+        assertTrue(report.startsWith(gaps + " violations") && report.contains("and " + (gaps - 3) + " more of this"), report);
+    }
+
+    /** The log begins at offset 167, long after the LeaderChange record of epoch 1. */
+    @Test
+    void aLeaderThatOnlyQuorumStateRemembers(@TempDir Path capture) throws Exception {
+        Samples.copy(Samples.folder("snapshots").resolve("node2"), capture.resolve("node2"));
+        Path log = capture.resolve("node2/__cluster_metadata-0");
+        Files.delete(log.resolve("00000000000000000000.log"));
+        Files.write(log.resolve("quorum-state"), NodeFiles.quorumStateV1(1, 1, -1, Optional.empty()));
+        assertTrue(run(0, "timeline", capture).contains("epoch 1 · leader 1"));
+        assertTrue(run(1, "audit", "--details", capture).contains("1 by quorum-state of node2 (epoch 1)"));
+    }
+
+    /** The first record of level 14 was aborted, so only the second one makes the registration illegal. */
+    @Test
+    void aRepeatedLevelCountsIfTheFirstWasAborted(@TempDir Path capture) {
+        WrittenLog.of("static 1; lead 1; mv 15; begin + mv 14 + abort; controller 1; mv 14; controller 1")
+            .node("kRaftAuditSampleClust0", 1, 1).write(capture.resolve("node1"));
+        assertTrue(run(1, "audit", capture).contains("M04  RegisterControllerRecord"));
+    }
+
+    @Test
+    void aCleanedLogOfAnotherClusterWithTheSameId() {
+        String report = run(1, "audit", Samples.folder("reconfiguration").resolve("node1"),
+            Samples.folder("finds/voters-after-cleaning"));
+        assertTrue(report.contains("R03") && !report.contains("R01"), report);
+    }
+
+    /** The checkpoints of node 1 lack users that its log has. */
+    @Test
+    void everyCommandAvoidsAWrongCheckpoint() {
+        Path one = Samples.folder("wrong-checkpoint");
+        assertTrue(run(1, "audit", one).replaceAll(" +", " ").contains("Recover from node3"));
+        assertTrue(run(0, "compare", one).contains("Recover from: node3"));
+        assertTrue(run(0, "recover", one, "--voters", "1", "--plan").replaceAll("\\s+", " ").contains("from the log of node3"));
     }
 
     /** Neither node 3 nor node 5 is a voter, and node 5 has an earlier state of node 3's log. */

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -63,6 +64,68 @@ class HalfCopiedTest {
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
     }
 
+    /** Kafka's index of node 2 ends with offset 101. */
+    @Test
+    void onlyTheIndexShowsThatTheLogWentOn() throws Exception {
+        copy("reconfiguration", "node2");
+        cut("node2", 6268);
+        delete("node2", "{*.snapshot,leader-epoch-checkpoint}");
+        String shown = "00000000000000000000.index shows that it continued up to at least offset 102";
+        assertTrue(run(1, "audit", folder).contains(shown));
+        assertTrue(run(0, "voters", folder).contains("later records are missing"));
+        assertTrue(run(0, "compare", folder).contains("NOT YET: the copy of node2 is cut short"));
+        Files.write(folder.resolve("node2").resolve(SEGMENT.replace(".log", ".index")), new byte[800], StandardOpenOption.APPEND);
+        assertTrue(run(0, "audit", folder).contains(shown), "an open index keeps truncated entries, so it is only a note");
+    }
+
+    /** Everything is from the end of epoch 1, except for quorum-state. */
+    @Test
+    void onlyQuorumStateShowsALaterLeader() throws Exception {
+        for (String node : List.of("node1", "node2", "node3")) {
+            copy("reconfiguration", node);
+            cut(node, 6268);
+            delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
+        }
+        String report = run(0, "audit", "--stopped", folder);
+        assertTrue(report.startsWith("Node 2 led epoch 2, and no copy has its records."), report);
+        assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
+        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
+    }
+
+    @Test
+    void twoLogsAreCutAtTheSameByte() throws Exception {
+        for (String node : List.of("node1", "node2")) {
+            copy("unclean-stop", node);
+            cut(node, 4700);
+            delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
+        }
+        assertTrue(run(0, "audit", folder).startsWith("The logs of node1 and node2 lack their last records."));
+    }
+
+    @Test
+    void theFirstSegmentIsGoneWithItsIndexes() throws Exception {
+        copy("snapshots", "node1");
+        delete("node1", "00000000000000000000.*");
+        assertTrue(run(0, "audit", folder).contains("the log begins at offset 167, but Kafka has not cleaned up 3 checkpoints"));
+    }
+
+    @Test
+    void aLinkInPlaceOfAVoter() throws Exception {
+        copy("reconfiguration", "node1", "node3");
+        Files.createSymbolicLink(folder.resolve("second"), Samples.folder("reconfiguration").resolve("node2"));
+        assertTrue(run(1, "audit", folder).startsWith("Not read: second (symbolic link: not followed)."));
+        copy("reconfiguration", "node2");
+        assertTrue(run(0, "audit", folder).startsWith("Nothing is wrong"), "every voter is here");
+    }
+
+    private void delete(String node, String glob) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve(node).resolve(SEGMENT).getParent(), glob)) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+
     private void cut(String node, int length) throws IOException {
         try (FileChannel log = FileChannel.open(folder.resolve(node).resolve(SEGMENT), StandardOpenOption.WRITE)) {
             log.truncate(length);
@@ -88,11 +151,7 @@ class HalfCopiedTest {
         copy("reconfiguration", "node1", "node2", "node3");
         cut("node2", 6268);
         Path log = folder.resolve("node2/__cluster_metadata-0");
-        try (Stream<Path> files = Files.list(log)) {
-            for (Path snapshot : files.filter(file -> file.toString().endsWith(".snapshot")).toList()) {
-                Files.delete(snapshot);
-            }
-        }
+        delete("node2", "*.{snapshot,index}");
         Files.writeString(log.resolve("leader-epoch-checkpoint"), "0\n1\n1 0\n");
         assertTrue(run(1, "audit", "--stopped", folder).contains("the log ends at offset 76, but node 2 led epoch 2"));
         assertFalse(run(0, "audit", folder).contains("led epoch"), "a running node can have been copied before it was elected");
@@ -124,9 +183,10 @@ class HalfCopiedTest {
     @Test
     void anEmptyFolderAndNoMajority() throws Exception {
         copy("reconfiguration", "node1");
+        assertTrue(run(0, "audit", folder).startsWith("No rule is broken, but it is undecided whether the last voter change"));
         Files.createDirectory(folder.resolve("node2"));
-        String report = run(0, "audit", folder);
-        assertTrue(report.startsWith("No rule is broken, but it is undecided whether the last voter change"), report);
+        String report = run(1, "audit", folder);
+        assertTrue(report.startsWith("Not read: node2 (empty folder"), report);
         assertTrue(report.contains(". No majority of the voters was copied. "), report);
         assertTrue(report.contains("F01 node2: empty folder: nothing was copied to it"), report);
     }

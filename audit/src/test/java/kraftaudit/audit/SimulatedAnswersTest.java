@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Description;
@@ -110,7 +111,7 @@ class SimulatedAnswersTest {
     }
 
     private void compared(SimulatedCapture capture, CaptureHistory answer) {
-        Comparison comparison = Compare.compare(answer, SCHEMAS);
+        Comparison comparison = Compare.compare(answer, SCHEMAS, Set.of());
         Map<String, String> labels = new TreeMap<>();
         answer.copies().forEach(copy -> labels.put(copy.id().name(), copy.id().label()));
         for (PairOfCopies pair : comparison.pairs()) {

@@ -28,11 +28,12 @@ public final class CommandsFuzz {
     private static final List<List<String>> COMMANDS = List.of(List.of("audit"), List.of("audit", "--details"),
         List.of("audit", "--format", "json"), List.of("audit", "--stopped", "--format", "sarif"), List.of("dump"),
         List.of("dump", "--format", "csv"), List.of("changes", "--details"), List.of("state"), List.of("voters"),
-        List.of("describe"), List.of("compare"), List.of("timeline"));
+        List.of("describe"), List.of("compare"), List.of("timeline"), List.of("recover", "--voters", "1", "--plan"));
+    private static final String INDEX = "__cluster_metadata-0/00000000000000000007.index";
     private static final List<String> FILES = List.of("__cluster_metadata-0/00000000000000000000.log",
         "__cluster_metadata-0/00000000000000000007.log", "__cluster_metadata-0/00000000000000000007-0000000001.checkpoint",
         "__cluster_metadata-0/quorum-state", "__cluster_metadata-0/leader-epoch-checkpoint",
-        "__cluster_metadata-0/partition.metadata", "meta.properties");
+        "__cluster_metadata-0/partition.metadata", "meta.properties", INDEX);
 
     private static final Path CAPTURE = capture();
 
@@ -49,7 +50,7 @@ public final class CommandsFuzz {
 
     static List<byte[]> seeds() throws IOException {
         Path sound = Files.createTempDirectory("kraft-audit-seeds");
-        SmallCapture.write(sound);
+        write(sound);
         byte[][] seeds = new byte[COMMANDS.size() * FILES.size()][];
         for (int i = 0; i < seeds.length; i++) {
             byte[] file = Files.readAllBytes(sound.resolve("node1").resolve(FILES.get(i % FILES.size())));
@@ -113,11 +114,17 @@ public final class CommandsFuzz {
         try {
             Path folder = Files.createTempDirectory("kraft-audit-fuzz");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
-            SmallCapture.write(folder);
+            write(folder);
             return folder;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    private static void write(Path folder) throws IOException {
+        SmallCapture.write(folder);
+        // One entry: the second record of the segment begins at byte 72.
+        Files.write(folder.resolve("node1").resolve(INDEX), ByteBuffer.allocate(Long.BYTES).putInt(1).putInt(72).array());
     }
 
     private static void delete(Path folder) {

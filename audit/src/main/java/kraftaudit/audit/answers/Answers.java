@@ -29,16 +29,17 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         for (ClusterReport cluster : report.clusters()) {
             List<String> rules = (alone ? report.outcomes() : cluster.outcomes()).stream().filter(o -> !o.undecided().isEmpty())
                 .map(o -> o.rule().id()).toList();
-            clusters.add(ClusterAnswers.of(cluster.cluster(), report.profile())
-                .with(cluster.leaders(), rules, FindingLine.of(alone ? report.findings() : cluster.findings())));
+            clusters.add(ClusterAnswers.of(cluster, report.profile(), rules,
+                FindingLine.of(alone ? report.findings() : cluster.findings())));
         }
         return new Answers(Headline.of(report, clusters), report.worst(), clusters, alone ? List.of()
             : FindingLine.of(report.sharedFindings()));
     }
 
-    /** How bad the headline is. A lost change and an outage are trouble, although no rule is broken; empty if all is well. */
+    /** How bad the headline is. A lost change, an outage and an urgent restart are trouble too; empty if all is well. */
     public Optional<Severity> tone() {
         boolean trouble = clusters.stream().anyMatch(cluster -> cluster.partitionLeaders().isMissing()
+            || cluster.findings().stream().anyMatch(finding -> finding.ruleId().equals(Headline.MISSED_VOTERS))
             || cluster.lastChange().change().filter(change -> change.status() == Status.LOST).isPresent());
         return trouble && !worst.equals(Optional.of(Severity.VIOLATION)) ? Optional.of(Severity.IRREGULAR) : worst;
     }

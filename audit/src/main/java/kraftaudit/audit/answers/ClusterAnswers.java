@@ -3,6 +3,7 @@ package kraftaudit.audit.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -40,20 +41,13 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         }
     }
 
-    /** The answers that need no rules. */
-    public static ClusterAnswers of(CaptureHistory history, Profile profile) {
-        Recovery recovery = Recovering.recovery(history);
+    static ClusterAnswers of(ClusterReport report, Profile profile, List<String> undecidedRules, List<FindingLine> found) {
+        CaptureHistory history = report.cluster();
+        Recovery recovery = Recovering.recovery(history, report.wrongCheckpoints());
         LastChange last = LastChange.of(history);
-        return new ClusterAnswers(String.join(";", history.clusterIds()), history.copies().size(),
-            CommittedVoters.of(history, recovery), last, RecoverFrom.of(history, recovery), PartitionLeaders.UNKNOWN,
-            Readiness.of(history, profile), Undecided.of(history, last, recovery, StoppedAnswer.of(history)),
-            voters(history), List.of());
-    }
-
-    /** These answers, with what an audit adds. */
-    ClusterAnswers with(PartitionLeaders leaders, List<String> undecidedRules, List<FindingLine> found) {
-        return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom.with(found), leaders,
-            kip1262.beside(found), undecided.with(undecidedRules, found), voters, found);
+        return new ClusterAnswers(report.clusterId(), history.copies().size(), CommittedVoters.of(history, recovery), last,
+            RecoverFrom.of(history, recovery), report.leaders(), Readiness.of(history, profile).beside(found),
+            Undecided.of(history, last, recovery, StoppedAnswer.of(history)).with(undecidedRules, found), voters(history), found);
     }
 
     /** All answers, in the order of every output. */

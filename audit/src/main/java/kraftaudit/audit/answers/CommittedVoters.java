@@ -46,7 +46,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .flatMap(VoterSpan::voters)
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
-        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(main, span.get()) + pending);
+        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(main, span.get()) + pending
+            + (BeyondCopies.of(history, recovery).isPresent() ? "; later records are missing, and may change them" : ""));
     }
 
     private static String reason(Branch main, VoterSpan span) {

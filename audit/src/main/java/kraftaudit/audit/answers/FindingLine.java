@@ -14,16 +14,16 @@ import kraftaudit.audit.Severity;
  * @param what     the beginning of its message, without a full stop
  * @param where    the place as {@code dump} takes it, or the file; empty if there is no place
  * @param next     the command that shows more
+ * @param count    number of findings that it stands for
  */
-public record FindingLine(Severity severity, String ruleId, String what, String where, NextCommand next) {
+public record FindingLine(Severity severity, String ruleId, String what, String where, NextCommand next, long count) {
     private static final int ENOUGH = 50;
     private static final Pattern FIELDS = Pattern.compile(" \\{[^{}]*=[^{}]*}");
 
     /** Findings as lines, in their order. */
     static List<FindingLine> of(List<Finding> findings) {
-        return findings.stream().map(finding ->
-            new FindingLine(finding.severity(), finding.ruleId(), what(finding), where(finding), NextCommand.of(finding)))
-                .toList();
+        return findings.stream().map(finding -> new FindingLine(finding.severity(), finding.ruleId(), what(finding),
+            where(finding), NextCommand.of(finding), finding.count())).toList();
     }
 
     /** What happened, in as few words as possible. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
@@ -19,15 +20,38 @@ import kraftaudit.replay.VoterSpan;
  */
 final class Headline {
     private static final String SOUND_QUORUM = "The quorum shows no fault";
+    /** The rule about nodes that can split the quorum unless they are restarted. */
+    static final String MISSED_VOTERS = "V23";
 
     private Headline() {
     }
 
     static String of(AuditReport report, List<ClusterAnswers> answers) {
         List<Finding> read = report.findings().stream().filter(finding -> !Unread.isOne(finding)).toList();
-        return Unread.sentence(report.findings())
-            .map(unread -> unread + " " + event(report, read, answers, true))
-            .orElseGet(() -> event(report, read, answers, false));
+        String first = Unread.sentence(report.findings()).map(unread -> unread + " ").orElse("") + restart(read);
+        return first + event(report, read, answers, !first.isEmpty());
+    }
+
+    private static String restart(List<Finding> findings) {
+        List<String> nodes = copies(findings.stream().filter(found -> found.ruleId().equals(MISSED_VOTERS)));
+        return nodes.isEmpty() ? "" : "Restart " + English.and(nodes) + (nodes.size() == 1 ? " once it has" : " once they have")
+            + " caught up, or a missed voter change can split the quorum. ";
+    }
+
+    /** Only notes, since records can have been written while a node was copied. But no clean bill either. */
+    private static String cut(List<Finding> findings, Optional<Leader> later) {
+        List<String> nodes = copies(findings.stream()
+            .filter(found -> found.ruleId().equals("F14") && found.subject().equals(Unread.LOG_END)));
+        return switch (nodes.size()) {
+            case 0 -> later.map(leader -> "Node " + leader.id() + " led epoch " + leader.epoch()
+                + ", and no copy has its records. ").orElse("");
+            case 1 -> "The log of " + nodes.get(0) + " lacks its last records. ";
+            default -> "The logs of " + English.and(nodes) + " lack their last records. ";
+        };
+    }
+
+    private static List<String> copies(Stream<Finding> findings) {
+        return findings.map(found -> found.where().copy()).distinct().toList();
     }
 
     /** @param more whether something wrong was told already */
@@ -51,10 +75,15 @@ final class Headline {
         // Without a leader clients stand still, though every rule holds.
         Optional<String> outage = answers.stream().map(ClusterAnswers::partitionLeaders).filter(PartitionLeaders::isMissing)
             .map(leaders -> English.sentences(List.of(leaders.reason().split("; ")))).findFirst();
-        // Only a note, since records can have been written while the node was copied. But no clean bill either.
-        String cut = findings.stream().filter(found -> found.ruleId().equals("F14") && found.subject().equals(Unread.LOG_END))
-            .findFirst().map(found -> "The log of " + found.where().copy() + " lacks its last records. ").orElse("");
-        boolean few = report.clusters().stream().anyMatch(cluster -> lacksMajority(Recovering.recovery(cluster.cluster())));
+        boolean few = false;
+        Optional<Leader> later = Optional.empty();
+        for (ClusterReport cluster : report.clusters()) {
+            Recovery recovery = Recovering.recovery(cluster.cluster());
+            few |= lacksMajority(recovery);
+            later = later.or(() -> BeyondCopies.leader(cluster.cluster(), recovery));
+        }
+        String cut = cut(findings, later) + (findings.stream().anyMatch(found -> found.ruleId().equals("R07"))
+            ? "It is undecided whether the voters lost records, or were copied before an observer. " : "");
         String quorum = outage.isPresent() ? SOUND_QUORUM : more || !cut.isEmpty() ? "Nothing else is wrong"
             : few && open.isPresent() ? "No rule is broken" : "Nothing is wrong";
         return (answers.size() > 1 && (outage.isPresent() || open.isPresent()) ? "These are copies of " + answers.size()
@@ -67,7 +96,7 @@ final class Headline {
     private static String found(List<Finding> findings, Severity severity, String name) {
         List<FindingLine> all = FindingLine.of(findings.stream().filter(f -> f.severity() == severity).toList());
         FindingLine first = all.get(0);
-        int count = all.size();
+        long count = all.stream().mapToLong(FindingLine::count).sum();
         String where = first.what().startsWith("could not") && !first.where().isEmpty() ? first.where() + " " : "";
         return English.count(count, name) + (count == 1 ? ": " : ", first of them: ") + where + first.what() + ".";
     }

@@ -8,6 +8,7 @@ import kraftaudit.audit.English;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
 
 /**
  * What became of the last change of the voters on any branch.
@@ -24,7 +25,8 @@ public record LastChange(String answer, Optional<Transition> change, String reas
     }
 
     private static String reason(Transition change) {
-        String at = "at offset " + change.offset() + When.text(", ", change.appended().timestamp());
+        String at = (change.appended().kind() == Cause.Kind.CHECKPOINT ? "at or before offset " : "at offset ")
+            + change.offset() + When.text(", ", change.appended().timestamp());
         return switch (change.status()) {
             case PROVEN -> "committed; written " + at;
             case LOST -> "LOST at offset " + change.offset() + "; still on " + English.and(change.holders())

@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
 
@@ -37,7 +35,10 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         // The other voters can have elected another leader, and gone on without what this one wrote.
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
             .ifPresent(leader -> reasons.add("NOT YET: " + leader.brief() + ", and the others may have gone on without it"));
-        later(history, recovery).ifPresent(reasons::add);
+        BeyondCopies.of(history, recovery).ifPresent(sign -> reasons.add("NOT YET: " + sign));
+        if (recovery.badCheckpoints().contains(best.copy())) {
+            reasons.add("its checkpoint is WRONG or damaged, and Kafka would start from it");
+        }
         if (history.conflict()) {
             reasons.add("CONFLICT: two histories are proven, and each choice gives one up");
         } else if (recovery.provenEnd() == 0) {
@@ -46,6 +47,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             reasons.add(best.holdsProven() ? "holds every proven record" : "INCOMPLETE: no copy holds every proven record");
         }
         lacking(recovery, best).ifPresent(reasons::add);
+        recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy())).limit(NAMED)
+            .forEach(copy -> reasons.add(copy + " has a bad checkpoint"));
         if (best.lacksUnproven() > 0) {
             reasons.add("it lacks " + English.count(best.lacksUnproven(), "undecided record") + " that other copies hold");
         }
@@ -54,18 +57,6 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
                 + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may know more");
         }
         return new RecoverFrom(Optional.of(best.copy()), String.join("; ", reasons));
-    }
-
-    /** Nodes that entered an epoch of which no copy has a record: the committed log may leave these copies there. */
-    private static Optional<String> later(CaptureHistory history, Recovery recovery) {
-        int last = recovery.ranking().stream().mapToInt(Recovery.Ranked::lastEpoch).max().orElse(-1);
-        Map<LeaderEpochs.Start, List<String>> later = new LinkedHashMap<>();
-        history.copies().forEach(copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).stream()
-            .flatMap(epochs -> epochs.starts().stream()).filter(start -> start.epoch() > last).findFirst()
-            .ifPresent(start -> later.computeIfAbsent(start, key -> new ArrayList<>()).add(copy.id().name())));
-        return later.entrySet().stream().findFirst().map(entry -> "NOT YET: by leader-epoch-checkpoint of "
-            + English.and(entry.getValue()) + ", epoch " + entry.getKey().epoch() + " began at offset "
-            + entry.getKey().startOffset() + ", and no copy has its records");
     }
 
     /** What the other copies lack; empty if there are none. */
@@ -89,14 +80,6 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         byNumber.forEach((number, copies) ->
             parts.add(English.and(copies.stream().sorted().toList()) + (copies.size() == 1 ? " lacks " : " lack ") + number));
         return Optional.of(String.join(", ", parts) + " of them");
-    }
-
-    /** This answer, with a warning if findings say that the copy has a wrong checkpoint: Kafka would start from it. */
-    RecoverFrom with(List<FindingLine> findings) {
-        boolean wrong = findings.stream().anyMatch(finding -> finding.ruleId().equals("C11")
-            && copy.filter(name -> finding.where().startsWith(name + ":")).isPresent());
-        return wrong ? new RecoverFrom(copy, "its checkpoint is WRONG (C11), so take another copy if one is as good; " + reason)
-            : this;
     }
 
     @Override

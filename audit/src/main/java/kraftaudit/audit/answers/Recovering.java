@@ -8,8 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -68,28 +71,40 @@ public final class Recovering {
         return voters;
     }
 
-    /** Which copy is safest to recover from. */
+    /** Which copy is safest to recover from, if no checkpoint has a wrong state. */
     public static Recovery recovery(CaptureHistory history) {
-        return history.main().map(main -> new Recovering(history, main).recovery())
-            .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
-            Optional.empty(), true));
+        return recovery(history, Set.of());
     }
 
-    private Recovery recovery() {
+    /**
+     * Which copy is safest to recover from.
+     *
+     * @param wrong names of copies with a checkpoint whose state is not that of the log; an equal copy is preferred
+     */
+    public static Recovery recovery(CaptureHistory history, Set<String> wrong) {
+        return history.main().map(main -> new Recovering(history, main).recovery(wrong))
+            .orElse(new Recovery(List.of(), Optional.empty(), List.of(), Optional.empty(), List.of(), List.of(), 0,
+            Optional.empty(), true, List.of()));
+    }
+
+    private Recovery recovery(Set<String> wrong) {
+        Predicate<CopyHistory> bad = copy -> wrong.contains(copy.id().name()) || copy.checkpoints().stream()
+            .filter(checkpoint -> checkpoint.file().kind() == FileKind.CHECKPOINT).reduce((first, last) -> last)
+            .filter(newest -> !newest.usable()).isPresent();
         List<CopyHistory> byTip = new ArrayList<>(history.copies());
-        byTip.sort(Comparator.comparing(Copies::tip).reversed().thenComparing(this::role)
+        byTip.sort(Comparator.comparing(Copies::tip).reversed().thenComparing(this::role).thenComparing(bad::test)
             .thenComparing(copy -> copy.id().name()));
         Optional<CopyHistory> best = recommended(byTip);
         List<Recovery.Ranked> ranking = byTip.stream().map(copy -> ranked(copy, best)).toList();
         List<String> equals = best.isEmpty() ? List.of() : byTip.stream()
             .filter(copy -> copy != best.get() && Copies.tip(copy).equals(Copies.tip(best.get()))
-            && role(copy) == role(best.get()) && holdsProven(copy))
+            && role(copy) == role(best.get()) && holdsProven(copy) && !bad.test(copy))
             .map(copy -> copy.id().name()).toList();
         List<Voter> voters = lastProven.flatMap(VoterSpan::voters).map(VoterSet::voters).orElse(List.of());
         return new Recovery(ranking, best.map(copy -> copy.id().name()), equals, lastProven,
             voters.stream().filter(v -> !Copies.of(history, v).isEmpty()).toList(),
             voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(byTip),
-            everAppended.isEmpty());
+            everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList());
     }
 
     /**

@@ -20,14 +20,17 @@ import kraftaudit.replay.VoterSpan;
  * @param provenEnd   exclusive end of what is proven, even if only by a checkpoint ahead of every log
  * @param rest        records that an observer holds beyond every voter's copy
  * @param voterless   whether no voters are known, so that every copy counts the same
+ * @param badCheckpoints names of copies whose newest checkpoint is damaged, or that have one with a wrong state
  */
 public record Recovery(List<Ranked> ranking, Optional<String> recommended, List<String> equals, Optional<VoterSpan> lastProven,
-                       List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless) {
+                       List<Voter> present, List<Voter> missing, long provenEnd, Optional<Rest> rest, boolean voterless,
+                       List<String> badCheckpoints) {
     public Recovery {
         ranking = List.copyOf(ranking);
         equals = List.copyOf(equals);
         present = List.copyOf(present);
         missing = List.copyOf(missing);
+        badCheckpoints = List.copyOf(badCheckpoints);
     }
 
     /** The role of a copy's node in the quorum. */

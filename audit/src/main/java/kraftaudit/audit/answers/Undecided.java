@@ -33,6 +33,11 @@ public record Undecided(List<String> things, String reason) implements Answer {
         if (!last.isDecided() && !told) {
             things.add(0, "the last change");
         }
+        Optional<Leader> later = BeyondCopies.leader(history, recovery);
+        if (things.isEmpty() && later.isPresent()) {
+            return new Undecided(List.of("epoch " + later.get().epoch()),
+                "a new copy of node " + later.get().id() + " may show what it wrote as the leader");
+        }
         return new Undecided(things, unused(history).map(why -> "--high-watermark " + why).orElseGet(() ->
             things.isEmpty() ? everything(history) : wouldDecide(history, recovery, stopped)));
     }

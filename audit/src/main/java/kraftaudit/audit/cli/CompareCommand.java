@@ -10,6 +10,7 @@ import kraftaudit.audit.compare.CompareText;
 import kraftaudit.audit.compare.Comparison;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.record.Schemas;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +38,8 @@ final class CompareCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws WrongUsage {
         Schemas schemas = input().settings().schemas().with(capture.profile());
-        List<Comparison> clusters = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas)).toList();
+        List<Comparison> clusters = Rules.checkCheckpoints(capture).stream()
+            .map(report -> Compare.compare(report.cluster(), schemas, report.wrongCheckpoints())).toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         print(switch (format.format()) {
             case TEXT -> text(clusters, unrelated);

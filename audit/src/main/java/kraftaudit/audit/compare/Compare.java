@@ -2,6 +2,7 @@ package kraftaudit.audit.compare;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,11 +23,12 @@ public final class Compare {
      * Compares the copies of a cluster. What branches hold after a fork is read from the files again.
      *
      * @param schemas the record types, including those of the profile
+     * @param wrong   names of copies with a checkpoint whose state is wrong
      */
-    public static Comparison compare(CaptureHistory history, Schemas schemas) {
+    public static Comparison compare(CaptureHistory history, Schemas schemas, Set<String> wrong) {
         Forks forks = Forks.read(history, schemas);
         return new Comparison(history, Pairs.of(history, schemas), forks.branches(), forks.clashes(), claimedTwice(history),
-            Recovering.recovery(history));
+            Recovering.recovery(history, wrong));
     }
 
     private static List<Comparison.ClaimedTwice> claimedTwice(CaptureHistory history) {

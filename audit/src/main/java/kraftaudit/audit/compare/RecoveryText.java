@@ -42,7 +42,7 @@ final class RecoveryText {
             + best.lastEpoch() + " of "
             + best.copy() + "; the epoch decides first, as in a vote"));
         page.blank();
-        ranking(page, recovery);
+        ranking(page, recovery, comparison.cluster().conflict());
     }
 
     private static String recommended(Recovery recovery, Recovery.Ranked best) {
@@ -123,12 +123,12 @@ final class RecoveryText {
 
     // ---- the ranking ----
 
-    private static void ranking(Page page, Recovery recovery) {
+    private static void ranking(Page page, Recovery recovery, boolean conflict) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("copy", "node is", "last epoch", "log end", "recovering from it would lose"));
         recovery.ranking().forEach(copy -> rows.add(
             List.of(copy.copy(), role(copy.role()), copy.lastEpoch() < 0 ? "none" : Integer.toString(copy.lastEpoch()),
-            Long.toString(copy.endOffset()), loss(copy))));
+            Long.toString(copy.endOffset()), loss(copy, conflict))));
         page.table(2, rows);
     }
 
@@ -141,13 +141,16 @@ final class RecoveryText {
         };
     }
 
-    private static String loss(Recovery.Ranked copy) {
+    private static String loss(Recovery.Ranked copy, boolean conflict) {
         List<String> parts = new ArrayList<>();
         if (!copy.holdsProven()) {
             parts.add(lacks(copy));
         }
         if (copy.lacksUnproven() > 0) {
             parts.add(English.count(copy.lacksUnproven(), "unproven record"));
+        }
+        if (conflict && copy.dead() == 0) {
+            parts.add("the other history");
         }
         if (parts.isEmpty()) {
             parts.add("nothing that another copy holds");

@@ -6,18 +6,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
-import kraftaudit.audit.rules.MissingFiles;
-import kraftaudit.reader.batch.Damage;
-import kraftaudit.reader.batch.Region;
-import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
@@ -98,15 +96,14 @@ final class Losses {
 
     /**
      * Whether a copy has every record that its node had acknowledged. A log that is broken may have held more; a batch that a
-     * crash cut off at the very end was never acknowledged. But no crash cuts two nodes off at the same byte: copying did. And a
-     * log that knows nothing of an epoch that its node took part in is older than the files beside it.
+     * crash cut off at the very end was never acknowledged. A log that knows nothing of an epoch that its node took part in
+     * is older than the files beside it.
      */
     private boolean isSound(CopyHistory copy) {
         long end = copy.held().endOffset();
-        return copy.endOffset() > 0 && copy.scan().readWholeLog() && !MissingFiles.endsEarly(cluster, copy)
+        return copy.endOffset() > 0 && copy.scan().readWholeLog() && !MissingRecords.of(copy, cluster.copies()).atEnd()
             && !isOlderThanItsNode(copy)
-            && copy.held().firstBreak().stream().allMatch(offset -> offset == end && isTorn(copy)
-                && cluster.copies().stream().noneMatch(other -> other != copy && isTorn(other) && length(other) == length(copy)));
+            && copy.held().firstBreak().stream().allMatch(offset -> offset == end && MissingRecords.torn(copy).isPresent());
     }
 
     private boolean isOlderThanItsNode(CopyHistory copy) {
@@ -114,20 +111,9 @@ final class Losses {
             copy.checkpoints().stream().mapToInt(checkpoint -> checkpoint.id().epoch()).max().orElse(-1));
         boolean led = cluster.copies().stream().flatMap(other -> Leader.named(other).stream())
             .anyMatch(leader -> leader.epoch() > last && copy.id().nodeId().equals(OptionalInt.of(leader.id())));
-        return led || copy.scan().leaderEpochs().flatMap(file -> file.value()).stream()
+        boolean followed = BeyondCopies.leader(cluster, recovery).filter(leader -> recovery.majorityHere()
+            && Leader.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent()).isPresent();
+        return led || followed || copy.scan().leaderEpochs().flatMap(file -> file.value()).stream()
             .flatMap(epochs -> epochs.starts().stream()).anyMatch(start -> start.epoch() > last);
-    }
-
-    private static boolean isTorn(CopyHistory copy) {
-        List<Region> last = copy.scan().segments().isEmpty() ? List.of() : lastSegment(copy).regions();
-        return !last.isEmpty() && last.get(last.size() - 1) instanceof Damage damage && damage.reason() == Damage.Reason.TORN;
-    }
-
-    private static long length(CopyHistory copy) {
-        return lastSegment(copy).length();
-    }
-
-    private static Scan lastSegment(CopyHistory copy) {
-        return copy.scan().segments().get(copy.scan().segments().size() - 1);
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
@@ -47,8 +46,10 @@ public final class Planner {
         this.whole = whole;
         this.cluster = cluster;
         this.request = request;
-        this.recovery = Recovering.recovery(cluster);
         this.checkpoints = checkpoints(whole, cluster);
+        // The new quorum would start from a wrong state, and could lose users.
+        this.recovery = Recovering.recovery(cluster, checkpoints.stream().filter(one -> !one.isEqual())
+            .map(one -> one.checkpoint().copy()).collect(Collectors.toSet()));
         this.ranked = source();
         this.copy = cluster.copy(ranked.copy()).orElseThrow();
     }
@@ -63,14 +64,8 @@ public final class Planner {
     private Recovery.Ranked source() throws RecoveryRefused {
         List<Recovery.Ranked> ranking = recovery.ranking();
         if (request.from().isEmpty()) {
-            // The new quorum would start from this state, and could lose users.
-            Set<String> wrong = checkpoints.stream().filter(one -> !one.isEqual()).map(one -> one.checkpoint().copy())
-                .collect(Collectors.toSet());
-            Optional<Recovery.Ranked> best = recovery.best().filter(copy -> !wrong.contains(copy.copy()))
-                .or(() -> ranking.stream().filter(copy -> recovery.equals().contains(copy.copy()) && !wrong.contains(copy.copy()))
-                    .findFirst()).or(recovery::best);
-            return usable(best.orElseThrow(() -> RecoveryRefused.input("no copy holds a record or a checkpoint, so there is "
-                + "nothing to recover from")));
+            return usable(recovery.best().orElseThrow(() -> RecoveryRefused.input("no copy holds a record or a checkpoint, so "
+                + "there is nothing to recover from")));
         }
         String name = request.from().get();
         Optional<Recovery.Ranked> chosen = ranking.stream().filter(r -> r.copy().equals(name)).findFirst();

@@ -27,6 +27,8 @@ public final class AnswersText {
     private static final int SETS = 6;
     /** For how many rules the advice is shown. */
     private static final int ADVISED = 3;
+    /** The notes that need action: a lost change, and a node that must be restarted. */
+    private static final List<String> URGENT_NOTES = List.of("V10", "V23");
     static final String COPIES = "In these commands " + NextCommand.COPIES
         + " stands for the folder or archive that was audited.";
     static final String OUTAGE = "Which partitions had no leader, and what ended it:";
@@ -65,12 +67,12 @@ public final class AnswersText {
     }
 
     /**
-     * The most severe findings, one for each rule. Notes need no action, except for a lost change. What another finding explains
+     * The most severe findings, one for each rule. Most notes need no action. What another finding explains
      * is dealt with by the advice for that one.
      */
     static List<FindingLine> urgent(Answers answers) {
         Map<String, FindingLine> rules = new LinkedHashMap<>();
-        findings(answers).filter(finding -> finding.severity() != Severity.NOTE || finding.ruleId().equals("V10"))
+        findings(answers).filter(finding -> finding.severity() != Severity.NOTE || URGENT_NOTES.contains(finding.ruleId()))
             .sorted(Comparator.comparing(FindingLine::severity)).forEach(finding -> rules.putIfAbsent(finding.ruleId(), finding));
         return rules.values().stream().filter(finding -> Rules.find(finding.ruleId()).stream()
             .flatMap(rule -> rule.explainedBy().stream()).noneMatch(rules::containsKey)).limit(ADVISED).toList();
@@ -155,8 +157,11 @@ public final class AnswersText {
         }
         page.heading(heading + ": " + counts(findings));
         Map<String, Integer> shown = new LinkedHashMap<>();
+        Map<String, Long> hidden = new LinkedHashMap<>();
         List<FindingLine> lines = findings.stream()
             .filter(f -> shown.merge(f.ruleId() + " " + f.severity(), 1, Integer::sum) <= OF_ONE_RULE).toList();
+        findings.forEach(f -> hidden.merge(f.ruleId() + " " + f.severity(), f.count(), Long::sum));
+        lines.forEach(f -> hidden.merge(f.ruleId() + " " + f.severity(), -1L, Long::sum));
         int widest = lines.stream().mapToInt(f -> f.what().length()).max().orElse(0);
         for (FindingLine finding : lines) {
             boolean oneLine = 7 + widest + 2 + finding.where().length() <= page.width();
@@ -169,9 +174,9 @@ public final class AnswersText {
                     "  " + finding.what() + (finding.where().isEmpty() ? "" : ", " + finding.where()));
             }
         }
-        shown.forEach((rule, count) -> {
-            if (count > OF_ONE_RULE) {
-                page.line(2, 7, rule.substring(0, 3) + "  and " + (count - OF_ONE_RULE) + " more of this kind");
+        hidden.forEach((rule, count) -> {
+            if (count > 0) {
+                page.line(2, 7, rule.substring(0, 3) + "  and " + count + " more of this kind");
             }
         });
     }
@@ -180,7 +185,7 @@ public final class AnswersText {
     static String counts(List<FindingLine> findings) {
         List<String> counts = new ArrayList<>();
         for (Severity severity : Severity.values()) {
-            long count = findings.stream().filter(f -> f.severity() == severity).count();
+            long count = findings.stream().filter(f -> f.severity() == severity).mapToLong(FindingLine::count).sum();
             if (count > 0) {
                 counts.add(English.count(count, Words.name(severity)));
             }

@@ -305,7 +305,7 @@ public final class AuditHtml {
             outcomes.stream().filter(o -> o.rule().family() == family).forEach(outcome -> {
                 OptionalLong examined = Words.examined(outcome.outcome());
                 boolean broken = outcome.outcome() instanceof Outcome.Broken;
-                String why = broken ? English.count(outcome.findings().size(), "finding")
+                String why = broken ? English.count(outcome.findings().stream().mapToLong(Finding::count).sum(), "finding")
                     + Words.why(outcome.outcome()).map(w -> "; " + w).orElse("")
                     : Words.why(outcome.outcome()).orElse("");
                 rows.add(List.of(outcome.rule().id(), broken ? "BROKEN" : outcome.outcome().word(),

@@ -5,11 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.rules.ClusterIdRecords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
@@ -87,7 +89,7 @@ final class ClusterText {
         if (!others.isEmpty()) {
             facts.add(List.of("other features", others));
         }
-        facts.add(List.of("leaders", leaders(state)));
+        facts.add(List.of("leaders", leaders(cluster, branch)));
     }
 
     private static String recorded(LogState state) {
@@ -161,14 +163,15 @@ final class ClusterText {
             .collect(Collectors.joining("; "));
     }
 
-    private static String leaders(LogState state) {
-        List<Event.LeaderChange> changes = state.events().only(Event.LeaderChange.class).toList();
+    private static String leaders(CaptureHistory cluster, Branch branch) {
+        List<Leader> changes = List.copyOf(new TreeMap<>(Leader.all(cluster, branch)).values());
         if (changes.isEmpty()) {
             return "none recorded";
         }
         int from = Math.max(0, changes.size() - SHOWN);
         return (from > 0 ? from + " before, then " : "") + changes.stream().skip(from)
-            .map(c -> c.leaderId() + " from offset " + c.at().offset() + " (epoch " + c.at().epoch() + ")")
+            .map(leader -> leader.id() + (leader.offset().isPresent() ? " from offset " + leader.offset().getAsLong()
+                : " by quorum-state of " + leader.copy()) + " (epoch " + leader.epoch() + ")")
             .collect(Collectors.joining(", "));
     }
 }

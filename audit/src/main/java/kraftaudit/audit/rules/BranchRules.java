@@ -92,7 +92,7 @@ final class BranchRules {
             if (clusters.size() > 1) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
-                    + String.join("; ", clusters.stream().map(BranchRules::labels).toList()));
+                    + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()));
             }
         });
     }

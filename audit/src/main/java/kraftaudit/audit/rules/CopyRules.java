@@ -14,13 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Copies;
@@ -34,7 +34,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -98,9 +97,9 @@ final class CopyRules {
             verdict.examined(proven.copies().size());
             for (Branch other : cluster.branches()) {
                 if (other != proven && !cluster.conflict()) {
-                    proven.proofs().stream().filter(proof -> moved(cluster, proven, proof, other).isPresent())
+                    proven.proofs().stream().filter(proof -> moved(cluster, proof, other).isPresent())
                         .max(Comparator.comparingLong(Proof::endOffset))
-                        .ifPresent(proof -> lost(verdict, proven, proof, other, moved(cluster, proven, proof, other).get()));
+                        .ifPresent(proof -> lost(verdict, proven, proof, other, moved(cluster, proof, other).get()));
                 }
             }
         }
@@ -108,8 +107,8 @@ final class CopyRules {
     }
 
     /** The part of another branch that cannot exist if what a proof covers was committed: its first range of a later epoch. */
-    private static Optional<EpochRange> moved(CaptureHistory cluster, Branch proven, Proof proof, Branch other) {
-        OptionalInt epoch = committedBy(cluster, proven, proof);
+    private static Optional<EpochRange> moved(CaptureHistory cluster, Proof proof, Branch other) {
+        OptionalInt epoch = committedBy(cluster, proof);
         if (epoch.isEmpty()) {
             return Optional.empty();
         }
@@ -120,17 +119,14 @@ final class CopyRules {
     }
 
     /** The last epoch in which the records covered by a proof may have been committed: that of the evidence. */
-    private static OptionalInt committedBy(CaptureHistory cluster, Branch proven, Proof proof) {
+    private static OptionalInt committedBy(CaptureHistory cluster, Proof proof) {
+        Stream<CopyHistory> witnesses = proof.evidence().stream().flatMap(evidence -> cluster.copy(evidence.copy()).stream());
         return switch (proof.kind()) {
-            case MAJORITY -> proof.epoch();
-            case EPOCH_DATA, LATER_CHANGE, BROKER_EVENT, CHECKPOINT, LOG_START -> {
-                OptionalInt shown = proof.kind() == ProofKind.CHECKPOINT || proof.kind() == ProofKind.LOG_START
-                    ? OptionalInt.empty()
-                    : proven.held().epochAt(proof.shownAt());
-                // A file does not say when it was written, but its node knew no later epoch than the one it stored.
-                yield shown.isPresent() ? shown : proof.evidence().stream().flatMap(e -> cluster.copy(e.copy()).stream())
-                    .mapToInt(CopyRules::highestEpoch).min();
-            }
+            // The evidence can be on another branch, so its own copy must say which epoch it has.
+            case EPOCH_DATA, LATER_CHANGE, BROKER_EVENT ->
+                witnesses.mapToInt(copy -> copy.held().epochAt(proof.shownAt()).orElseGet(() -> highestEpoch(copy))).min();
+            // A file does not say when it was written, but its node knew no later epoch than the one it stored.
+            case MAJORITY, CHECKPOINT, LOG_START -> witnesses.mapToInt(CopyRules::highestEpoch).min();
             case WHOLE_QUORUM, OPERATOR -> OptionalInt.empty();
         };
     }
@@ -181,8 +177,11 @@ final class CopyRules {
         Optional<Recovery.Ranked> ahead = observers.stream().filter(o -> o.lastEpoch() > highest && o.endOffset() > end)
             .findFirst();
         boolean far = ahead.isPresent() && ahead.get().lastEpoch() - highest >= EPOCHS_OF_SKEW;
-        // A missing voter may have been the leader and have everything that the observer has.
-        boolean allHere = recovery.lastProven().isPresent() && recovery.missing().isEmpty();
+        // A missing voter, even one of an undecided change, may have been the leader and have everything that the observer has.
+        boolean allHere = recovery.lastProven().isPresent() && recovery.missing().isEmpty() && cluster.branches().stream()
+            .flatMap(branch -> branch.state().voters().within(recovery.provenEnd(), Long.MAX_VALUE).stream())
+            .flatMap(step -> step.value().stream()).flatMap(set -> set.voters().stream())
+            .noneMatch(voter -> Copies.of(cluster, voter).isEmpty());
         if (ahead.isPresent() && (allHere || recovery.majorityHere() && far)) {
             // However far they are apart, the voters may have been copied long before the observer, but not before their
             // first record.
@@ -304,8 +303,8 @@ final class CopyRules {
         if (!held) {
             verdict.broken(IRREGULAR, Where.nowhere(), "voters " + VoterSets.ids(last),
                 "every committed record on a majority of them", "committed records are missing from "
-                + English.and(lacking.stream().sorted().toList()) + ", whose disks were lost or restored; if these start, they "
-                + "can elect a leader without them");
+                + English.and(lacking.stream().sorted().toList()) + ", whose disks were lost or restored, or not copied in full; "
+                + "if these start, they can elect a leader without them");
         }
     }
 

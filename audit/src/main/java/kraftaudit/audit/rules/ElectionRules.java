@@ -54,6 +54,10 @@ final class ElectionRules {
                     "the highest epoch with a record is " + recorded.last() + ": " + (epoch - recorded.last())
                     + " elections left none"
                         + namedBy(by));
+            } else if (epoch > recorded.last()) {
+                by.stream().flatMap(copy -> Leader.named(copy).stream()).findFirst().ifPresent(leader ->
+                    verdict.undecided("what node " + leader.id() + " wrote as the leader of epoch " + epoch
+                        + ", which only quorum-state remembers"));
             } else if (epoch > recorded.first() && epoch < recorded.last() && !recorded.contains(epoch)) {
                 neverWritten(input, verdict, recorded, epoch, by);
             }

@@ -3,7 +3,6 @@ package kraftaudit.audit.rules;
 import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -18,22 +17,21 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
 import kraftaudit.reader.DirectoryScan;
-import kraftaudit.reader.batch.Damage;
-import kraftaudit.reader.batch.Region;
-import kraftaudit.reader.batch.Run;
-import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords.Trace;
+import kraftaudit.replay.copy.MissingRecords.Weight;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -65,6 +63,9 @@ public final class MissingFiles {
         }
         input.files().changed().forEach((file, how) ->
             verdict.broken(Where.file(copy(input, file), file), "", "", "changed while it was read: " + how));
+        // A link or an empty folder may be all that was copied of a voter.
+        Severity inPlaceOfCopy = !input.capture().others().isEmpty() && input.clusters().stream()
+            .anyMatch(cluster -> !Recovering.recovery(cluster).missing().isEmpty()) ? IRREGULAR : NOTE;
         for (CapturedFile file : input.capture().others()) {
             verdict.examined();
             if (file.kind() == FileKind.UNREADABLE) {
@@ -72,10 +73,10 @@ public final class MissingFiles {
                 verdict.broken(file.ownName().equals("lost+found") ? NOTE : IRREGULAR, Where.file("", file), file.name(), "",
                     notRead(file));
             } else if (file.kind() == FileKind.FOREIGN && file.note().equals("empty folder") && !file.name().contains("/")) {
-                verdict.broken(NOTE, Where.file("", file), file.name(), "a log directory",
+                verdict.broken(inPlaceOfCopy, Where.file("", file), file.name(), "a log directory",
                     "empty folder: nothing was copied to it");
             } else if (file.kind() == FileKind.SYMBOLIC_LINK) {
-                verdict.broken(NOTE, Where.file("", file), file.name(), "", notRead(file));
+                verdict.broken(inPlaceOfCopy, Where.file("", file), file.name(), "", notRead(file));
             }
         }
     }
@@ -94,13 +95,6 @@ public final class MissingFiles {
 
     // ---- F14 ----
 
-    /** A file that shows how far a log has reached. An offset of -1 means only that there was a log. */
-    private record Trace(CapturedFile file, long offset, boolean strong) {
-        String name() {
-            return file.ownName();
-        }
-    }
-
     static void complete(ClusterInput input, Verdict verdict) {
         for (CopyHistory copy : input.cluster().copies()) {
             DirectoryScan scan = copy.scan();
@@ -108,29 +102,30 @@ public final class MissingFiles {
                 continue;
             }
             verdict.examined();
+            MissingRecords missing = MissingRecords.of(copy, input.cluster().copies());
             // F01 reports files that exist but were not read.
             if (!scan.readWholeLog()) {
                 verdict.undecided("how far the log of " + copy.id().name() + " goes, as a part of it was not read (F01)");
             } else if (scan.segments().isEmpty()) {
-                List<Trace> traces = traces(input.cluster(), copy, -1);
+                List<Trace> traces = missing.after();
                 verdict.broken(Where.copy(copy.id().name()), "metadata log",
                     "the segments that every node has after its first start",
                     traces.isEmpty() ? "the folder of the log is empty; nothing is known of its records"
                         : "no segment is here, but " + named(traces) + (traces.size() == 1 ? " shows" : " show")
-                        + " that the node had a log" + reached(traces)
+                        + " that the node had a log" + reached(missing)
                             + "; nothing is known of its records");
             } else {
-                endsEarly(input, verdict, copy);
-                beginsLate(verdict, copy);
+                endsEarly(input, verdict, copy, missing);
+                beginsLate(verdict, copy, missing.before());
             }
         }
         neverCopied(input, verdict);
         verdict.otherwise("single files were given");
     }
 
-    private static void endsEarly(ClusterInput input, Verdict verdict, CopyHistory copy) {
-        long end = end(copy.scan().segments());
-        List<Trace> beyond = traces(input.cluster(), copy, end);
+    private static void endsEarly(ClusterInput input, Verdict verdict, CopyHistory copy, MissingRecords missing) {
+        long end = missing.end();
+        List<Trace> beyond = missing.after();
         if (beyond.isEmpty()) {
             if (input.cluster().options().stopped()) {
                 ledLater(input.cluster(), copy).ifPresent(leader -> verdict.broken(Where.copy(copy.id().name()).atOffset(end),
@@ -139,15 +134,14 @@ public final class MissingFiles {
             }
             return;
         }
+        Weight weight = beyond.stream().map(Trace::weight).min(Weight::compareTo).orElseThrow();
         // If a running node's log was copied before its leader-epoch-checkpoint, it can be one election behind.
-        boolean late = beyond.stream().noneMatch(Trace::strong) && !input.cluster().options().stopped();
-        Severity severity = late ? NOTE : IRREGULAR;
-        verdict.broken(severity, Where.file(copy.id().name(), beyond.get(0).file()).atOffset(end), Unread.LOG_END,
-            "the records from "
-            + end + " on", "the log ends at offset " + end + ", but " + named(beyond)
-            + (beyond.size() == 1 ? " shows" : " show")
-            + " that it continued" + reached(beyond)
-            + (late ? ": the rest was written after the log was copied, or is lost" : ": the rest was not copied or is lost"));
+        boolean certain = weight == Weight.CERTAIN || weight == Weight.UNLESS_RUNNING && input.cluster().options().stopped();
+        String rest = certain ? "was not copied or is lost" : weight == Weight.LIKELY ? "was not copied, or the node dropped it"
+            : "was written after the log was copied, or is lost";
+        verdict.broken(certain ? IRREGULAR : NOTE, Where.file(copy.id().name(), beyond.get(0).file()).atOffset(end),
+            Unread.LOG_END, "the records from " + end + " on", "the log ends at offset " + end + ", but " + named(beyond)
+            + (beyond.size() == 1 ? " shows" : " show") + " that it continued" + reached(missing) + ": the rest " + rest);
     }
 
     /** The last epoch that a node led with this directory, if its log has nothing of it and must have. */
@@ -178,104 +172,15 @@ public final class MissingFiles {
             && main.held().epochAt(proof.shownAt()).equals(proof.epoch()));
     }
 
-    /** Whether files beside a log show that it continued after its last batch here. */
-    public static boolean endsEarly(CaptureHistory cluster, CopyHistory copy) {
-        return !copy.scan().segments().isEmpty() && !traces(cluster, copy, end(copy.scan().segments())).isEmpty();
-    }
-
-    /** Kafka renames the indexes of a segment that it deletes. If they are still there, somebody else took the segment away. */
-    private static void beginsLate(Verdict verdict, CopyHistory copy) {
-        long start = number(copy.scan().segments().get(0).file());
-        Set<Long> segments = segments(copy);
-        List<CapturedFile> orphans = copy.scan().directory().files().stream()
-            .filter(file -> file.kind() == FileKind.OFFSET_INDEX || file.kind() == FileKind.TIME_INDEX)
-            .filter(file -> number(file) < start && !segments.contains(number(file)))
-            .sorted(Comparator.comparingLong(MissingFiles::number)).toList();
-        if (!orphans.isEmpty()) {
-            List<Long> missing = orphans.stream().map(MissingFiles::number).distinct().toList();
-            verdict.broken(Where.file(copy.id().name(), orphans.get(0)).atOffset(missing.get(0)), "beginning of the log",
-                "the records from " + missing.get(0) + " on", "the log begins at offset " + start + ", but there are indexes of "
-                + English.count(missing.size(), "segment") + " before it: not copied, or deleted by hand");
-        }
-    }
-
-    /** Exclusive end of the last batch, sound or not. */
-    private static long end(List<Scan> segments) {
-        long end = -1;
-        for (Scan segment : segments) {
-            for (Region region : segment.regions()) {
-                end = region instanceof Run run ? Math.max(end, run.endOffset())
-                    : region instanceof Damage damage ? Math.max(end, damage.endOffset().orElse(-1)) : end;
-            }
-        }
-        return Math.max(end, number(segments.get(segments.size() - 1).file()));
-    }
-
-    /**
-     * The files which show that a log went beyond an offset: those that Kafka writes together with a segment, if that segment
-     * is missing.
-     */
-    private static List<Trace> traces(CaptureHistory cluster, CopyHistory copy, long end) {
-        List<Trace> traces = new ArrayList<>();
-        Set<Long> segments = segments(copy);
-        for (CapturedFile file : copy.scan().directory().files()) {
-            switch (file.kind()) {
-                // Created together with their segment, and named after the offset at which it begins.
-                case OFFSET_INDEX, TIME_INDEX -> {
-                    if (number(file) >= end && !segments.contains(number(file))) {
-                        traces.add(new Trace(file, number(file), true));
-                    }
-                }
-                // State of the producers up to that offset. Written when a segment is full and when a node stops.
-                case PRODUCER_SNAPSHOT -> {
-                    if (number(file) > end) {
-                        traces.add(new Trace(file, number(file), true));
-                    }
-                }
-                case CHECKPOINT, QUORUM_STATE, PARTITION_METADATA -> {
-                    if (end < 0) {
-                        traces.add(new Trace(file, file.kind() == FileKind.CHECKPOINT ? number(file) : -1, true));
-                    }
-                }
-                default -> { }
-            }
-        }
-        copy.scan().leaderEpochs().ifPresent(reading -> lastStart(reading).ifPresent(last -> {
-            if (last.startOffset() > end) {
-                traces.add(new Trace(reading.file(), last.startOffset(), false));
-            } else if (last.startOffset() == end && hadFirstRecord(cluster, copy, last)) {
-                traces.add(new Trace(reading.file(), end + 1, false));
-            }
-        }));
-        return traces;
-    }
-
-    /**
-     * Whether a node had the first record of an epoch that it entered. A follower enters an epoch when it appends that record. A
-     * leader does so before, but others can only have the record from it. A node that downloads a checkpoint enters an epoch
-     * without a record.
-     */
-    private static boolean hadFirstRecord(CaptureHistory cluster, CopyHistory copy, LeaderEpochs.Start epoch) {
-        boolean followed = copy.id().nodeId().isPresent() && copy.scan().quorumState().flatMap(FileReading::value)
-            .filter(state -> state.leaderEpoch() == epoch.epoch() && state.leaderId().isPresent()
-                && !state.leaderId().equals(copy.id().nodeId())).isPresent();
-        return copy.checkpoints().stream().noneMatch(checkpoint -> checkpoint.id().endOffset() == epoch.startOffset())
-            && (followed || cluster.copies().stream().anyMatch(other ->
-            other.held().epochAt(epoch.startOffset()).equals(OptionalInt.of(epoch.epoch()))));
-    }
-
-    private static Set<Long> segments(CopyHistory copy) {
-        return copy.scan().directory().files().stream().filter(file -> file.kind() == FileKind.SEGMENT
-            || file.kind() == FileKind.SEGMENT_DELETED).map(MissingFiles::number).collect(Collectors.toSet());
-    }
-
-    private static Optional<LeaderEpochs.Start> lastStart(FileReading<LeaderEpochs> reading) {
-        return reading.value().flatMap(epochs -> epochs.starts().stream()
-            .max(Comparator.comparingLong(LeaderEpochs.Start::startOffset).thenComparingInt(LeaderEpochs.Start::epoch)));
-    }
-
-    private static long number(CapturedFile file) {
-        return file.offset().orElse(-1);
+    private static void beginsLate(Verdict verdict, CopyHistory copy, List<Trace> before) {
+        List<Trace> indexes = before.stream().filter(trace -> trace.weight() == Weight.CERTAIN).toList();
+        String files = indexes.isEmpty() ? "Kafka has not cleaned up " + English.count(before.size(), "checkpoint")
+            : "there are indexes of " + English.count(indexes.stream().map(Trace::offset).distinct().count(), "segment");
+        (indexes.isEmpty() ? before : indexes).stream().findFirst().ifPresent(first -> verdict.broken(
+            indexes.isEmpty() ? NOTE : IRREGULAR, Where.file(copy.id().name(), first.file()).atOffset(first.offset()),
+            "beginning of the log", "the records from " + first.offset() + " on", "the log begins at offset "
+            + copy.scan().segments().get(0).file().offset().orElse(-1) + ", but " + files
+            + " before it: not copied, or deleted by hand"));
     }
 
     private static String named(List<Trace> traces) {
@@ -284,9 +189,8 @@ public final class MissingFiles {
         return more > 0 ? String.join(", ", names) + " and " + more + " more files" : English.and(names);
     }
 
-    private static String reached(List<Trace> traces) {
-        long reached = traces.stream().mapToLong(Trace::offset).max().orElse(-1);
-        return reached > 0 ? " up to at least offset " + reached : "";
+    private static String reached(MissingRecords missing) {
+        return missing.reached() > 0 ? " up to at least offset " + missing.reached() : "";
     }
 
     /** A broker that has run, and a voter that has voted, must have a metadata log in one of its log directories. */

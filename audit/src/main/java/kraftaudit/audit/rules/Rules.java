@@ -41,6 +41,11 @@ public final class Rules {
         return Unread.sentence(Audit.audit(List.of(find("F01").orElseThrow()), capture).findings());
     }
 
+    /** Applies only the rule that compares checkpoints with the log. */
+    public static List<ClusterReport> checkCheckpoints(CaptureInput capture) {
+        return Audit.audit(List.of(find("C11").orElseThrow()), capture).clusters();
+    }
+
     /** Applies only the rules whose findings strain the assumptions of proofs, see {@link Strain}. */
     public static List<ClusterReport> checkStrains(CaptureInput capture) {
         return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture() && Strain.mayCome(rule.id())).toList(), capture)

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.answers.Leader;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -43,6 +44,8 @@ final class QuorumLanes {
             leaders.putIfAbsent(sourced.event().at().epoch(), sourced);
         }
         List<Item> items = new ArrayList<>();
+        // If the start of an epoch was cleaned away, quorum-state can still name its leader.
+        Map<Integer, Leader> known = Leader.all(history, branch);
         List<EpochRange> ranges = branch.held().ranges();
         long fork = branch.forkOffset().orElse(0);
         long proven = branch.provenHeldEnd();
@@ -54,7 +57,7 @@ final class QuorumLanes {
             long from = Math.max(range.baseOffset(), fork);
             Optional<LogState.Sourced> leader = Optional.ofNullable(leaders.get(range.epoch()));
             String label = "epoch " + range.epoch()
-                + leader.map(l -> " · leader " + ((Event.LeaderChange) l.event()).leaderId()).orElse("");
+                + Optional.ofNullable(known.get(range.epoch())).map(l -> " · leader " + l.id()).orElse("");
             long begun = leader.filter(l -> l.event().at().offset() == range.baseOffset()).map(l -> l.event().at().timestamp())
                 .orElse(-1L);
             Optional<LogState.Sourced> next = i + 1 < ranges.size()

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import kraftaudit.audit.Auditing;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Profiles;
@@ -48,7 +49,7 @@ public class CompareTest {
     }
 
     public static Comparison compare(CaptureHistory history) {
-        return Compare.compare(history, Schemas.builtIn().with(Profiles.builtIn().get(0)));
+        return Compare.compare(history, Schemas.builtIn().with(Profiles.builtIn().get(0)), Set.of());
     }
 
     private Comparison copies(ReplayOptions options, Object... namesAndNodes) {

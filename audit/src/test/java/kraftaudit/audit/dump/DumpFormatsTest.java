@@ -194,7 +194,7 @@ class DumpFormatsTest {
     void filesThatAreNotReadHaveTheirLine() {
         List<JsonNode> files = Dumped.json(Samples.folder("static-3.9").resolve("node2")).all("file");
         assertTrue(files.stream().anyMatch(f -> f.get("fileKind").asText().equals("OFFSET_INDEX")
-            && f.get("remark").asText().equals("not read: offset index: derived from the segment")), files.toString());
+            && f.get("remark").asText().equals("not read: offset index: only shows how far the log went")), files.toString());
     }
 
     // ---- foreign text ----

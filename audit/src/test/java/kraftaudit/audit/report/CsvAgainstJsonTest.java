@@ -11,6 +11,7 @@ import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import kraftaudit.audit.AuditReport;
@@ -213,7 +214,8 @@ class CsvAgainstJsonTest {
     void compare(String sample) throws Exception {
         CaptureInput capture = Pipe.load(List.of(Samples.all().resolve(sample)), Pipe.Settings.defaults());
         Schemas schemas = Schemas.builtIn().with(capture.profile());
-        List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas)).toList();
+        List<Comparison> comparisons = capture.clusters().stream().map(cluster -> Compare.compare(cluster, schemas, Set.of()))
+            .toList();
         List<Comparison.Unrelated> unrelated = Compare.unrelated(capture.clusters());
         List<List<String>> rows = parse(CompareCsv.render(comparisons, unrelated, true));
         assertEquals(CompareCsv.HEADER, rows.get(0));

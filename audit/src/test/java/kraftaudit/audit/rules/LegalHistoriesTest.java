@@ -51,6 +51,14 @@ class LegalHistoriesTest {
         assertEquals(List.of(), faults);
     }
 
+    /** A later leader committed old records on another branch (R06); a voter of an undecided change has no copy (R07). */
+    @ParameterizedTest
+    @ValueSource(longs = {23_247, 29_944})
+    void nothingCommittedWasLost(long seed) {
+        Simulated.each(seed, 1, this::check);
+        assertEquals(List.of(), faults);
+    }
+
     /** A former leader has nothing of its epoch: it truncated these records, or the copy is of its next disk. */
     @ParameterizedTest
     @ValueSource(longs = {10_817, 10_384})

@@ -1,5 +1,6 @@
 package kraftaudit.audit.rules;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static kraftaudit.audit.Auditing.DEFAULT;
 import static kraftaudit.audit.Auditing.SEGMENT;
 import static kraftaudit.audit.Auditing.data;
@@ -337,7 +338,15 @@ class SegmentCasesTest {
             .endOffset());
     }
 
-    /** An index says nothing about the log, whatever its length is. */
+    /** Cut into entries of 8 bytes, these would seem to end far beyond the log. */
+    @Test
+    void anIndexWithWideEntriesOrWithTextShowsNothing() throws Exception {
+        ByteBuffer wide = ByteBuffer.allocate(24).putLong(5).putInt(400).putLong(500).putInt(40_000);
+        assertEquals(List.of(), audit(log().inLog("00000000000000000000.index", wide.array())).findings());
+        assertEquals(List.of(), audit(log().inLog("00000000000000000000.index", "not an index....".getBytes(UTF_8))).findings());
+    }
+
+    /** An index without entries says nothing about the log, whatever its length is. */
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 8, 12, 36})
     void indexesAreNotNeeded(int length) throws Exception {

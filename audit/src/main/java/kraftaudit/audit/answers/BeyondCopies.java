@@ -1,0 +1,64 @@
+package kraftaudit.audit.answers;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.audit.English;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
+
+/** Signs that the log went on after the end of every copy. Then no answer about its end is the last word. */
+public final class BeyondCopies {
+    private BeyondCopies() {
+    }
+
+    /** The clearest sign, as a clause; empty if there is none. */
+    static Optional<String> of(CaptureHistory history, Recovery recovery) {
+        return epoch(history, lastEpoch(recovery)).or(() -> records(history, recovery))
+            .or(() -> leader(history, recovery).map(leader -> "node " + leader.id() + " led epoch " + leader.epoch()
+                + ", and no copy has its records"));
+    }
+
+    /**
+     * The last leader, if only quorum-state remembers it and it may have committed records. It cannot have if a majority lacks
+     * them, unless the logs are older than the files beside them, as that of the leader itself would be.
+     */
+    public static Optional<Leader> leader(CaptureHistory history, Recovery recovery) {
+        return history.copies().stream().flatMap(copy -> Leader.named(copy).stream()).max(Comparator.comparingInt(Leader::epoch))
+            .filter(leader -> leader.epoch() > lastEpoch(recovery) && (!recovery.majorityHere()
+                || history.copies().stream().anyMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(leader.id())))));
+    }
+
+    private static int lastEpoch(Recovery recovery) {
+        return recovery.ranking().stream().mapToInt(Recovery.Ranked::lastEpoch).max().orElse(-1);
+    }
+
+    /** Nodes that entered an epoch of which no copy has a record: the committed log may leave these copies there. */
+    private static Optional<String> epoch(CaptureHistory history, int last) {
+        Map<LeaderEpochs.Start, List<String>> later = new LinkedHashMap<>();
+        history.copies().forEach(copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).stream()
+            .flatMap(epochs -> epochs.starts().stream()).filter(start -> start.epoch() > last).findFirst()
+            .ifPresent(start -> later.computeIfAbsent(start, key -> new ArrayList<>()).add(copy.id().name())));
+        return later.entrySet().stream().findFirst().map(entry -> "by leader-epoch-checkpoint of "
+            + English.and(entry.getValue()) + ", epoch " + entry.getKey().epoch() + " began at offset "
+            + entry.getKey().startOffset() + ", and no copy has its records");
+    }
+
+    private static Optional<String> records(CaptureHistory history, Recovery recovery) {
+        long end = recovery.best().map(Recovery.Ranked::endOffset).orElse(0L);
+        for (CopyHistory copy : history.copies()) {
+            MissingRecords missing = MissingRecords.of(copy, history.copies());
+            if (missing.atEnd() && Math.max(missing.reached(), missing.end() + 1) > end) {
+                return Optional.of("the copy of " + copy.id().name() + " is cut short, and its disk may hold more");
+            }
+        }
+        return Optional.empty();
+    }
+}
