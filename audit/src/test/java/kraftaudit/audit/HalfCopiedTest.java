@@ -64,18 +64,27 @@ class HalfCopiedTest {
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
     }
 
-    /** Kafka's index of node 2 ends with offset 101. */
+    /** Kafka's offset index of node 2 ends with offset 101. */
     @Test
     void onlyTheIndexShowsThatTheLogWentOn() throws Exception {
         copy("reconfiguration", "node2");
         cut("node2", 6268);
-        delete("node2", "{*.snapshot,leader-epoch-checkpoint}");
+        delete("node2", "{*.snapshot,*.timeindex,leader-epoch-checkpoint}");
         String shown = "00000000000000000000.index shows that it continued up to at least offset 102";
         assertTrue(run(1, "audit", folder).contains(shown));
         assertTrue(run(0, "voters", folder).contains("later records are missing"));
         assertTrue(run(0, "compare", folder).contains("NOT YET: the copy of node2 is cut short"));
         Files.write(folder.resolve("node2").resolve(SEGMENT.replace(".log", ".index")), new byte[800], StandardOpenOption.APPEND);
         assertTrue(run(0, "audit", folder).contains(shown), "an open index keeps truncated entries, so it is only a note");
+    }
+
+    /** Kafka's time index of node 2 ends with its last record, 59. */
+    @Test
+    void onlyTheTimeIndexShowsThatTheLogWentOn() throws Exception {
+        copy("static-3.9", "node2");
+        cut("node2", 4586 - 72);
+        delete("node2", "*.snapshot");
+        assertTrue(run(1, "audit", folder).contains(".timeindex shows that it continued up to at least offset 60"));
     }
 
     /** Everything is from the end of epoch 1, except for quorum-state. */
@@ -90,6 +99,27 @@ class HalfCopiedTest {
         assertTrue(report.startsWith("Node 2 led epoch 2, and no copy has its records."), report);
         assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
+    }
+
+    /** Leader 3 committed 17 records with node 2, whose copy only shows that it followed 3. */
+    @Test
+    void aFollowerWithoutItsEpochsMayHaveHadMore() throws Exception {
+        copy("lost-voter-change", "node1", "node2", "node4");
+        cut("node2", 4446);
+        delete("node2", "{*.snapshot,*index,leader-epoch-checkpoint}");
+        assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: node 3 led epoch 3"));
+        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
+    }
+
+    @Test
+    void recordsBehindDamageAreNotMissing() throws Exception {
+        copy("lost-voter-change", "node1", "node3");
+        byte[] log = Files.readAllBytes(folder.resolve("node3").resolve(SEGMENT));
+        log[4445] ^= 1;
+        Files.write(folder.resolve("node3").resolve(SEGMENT), log);
+        String report = run(1, "audit", folder);
+        assertTrue(report.contains("NOT YET: node3 has a later epoch behind a break"), report);
+        assertFalse(report.contains("no copy has its records"), report);
     }
 
     @Test
@@ -151,7 +181,7 @@ class HalfCopiedTest {
         copy("reconfiguration", "node1", "node2", "node3");
         cut("node2", 6268);
         Path log = folder.resolve("node2/__cluster_metadata-0");
-        delete("node2", "*.{snapshot,index}");
+        delete("node2", "*{snapshot,index}");
         Files.writeString(log.resolve("leader-epoch-checkpoint"), "0\n1\n1 0\n");
         assertTrue(run(1, "audit", "--stopped", folder).contains("the log ends at offset 76, but node 2 led epoch 2"));
         assertFalse(run(0, "audit", folder).contains("led epoch"), "a running node can have been copied before it was elected");
@@ -165,7 +195,7 @@ class HalfCopiedTest {
         cut("node3", 4446);
         String report = run(1, "audit", folder);
         assertTrue(report.contains("NOT YET: by leader-epoch-checkpoint of node2 and node3, epoch 3 began at offset 52"), report);
-        assertTrue(report.contains("--high-watermark 58@1 decides it"), report);
+        assertFalse(report.contains("--high-watermark"), "58@1 would prove the lost records: " + report);
     }
 
     @Test

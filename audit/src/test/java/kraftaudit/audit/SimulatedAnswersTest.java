@@ -55,6 +55,14 @@ class SimulatedAnswersTest {
         assertTrue(counts.containsKey("recommended with a loss"));
     }
 
+    /** Only the name of a checkpoint that is being downloaded shows that the longest log is on a dead branch. */
+    @ParameterizedTest
+    @ValueSource(longs = {50_590, 53_943, 61_863})
+    void aLogThatACheckpointContradictsIsNotComplete(long seed) {
+        Simulated.each(seed, 1, this::check);
+        assertEquals(List.of(), faults);
+    }
+
     private void check(SimulatedCapture capture, CaptureInput input) {
         input.clusters().stream().filter(answer -> !capture.restsOnStrain(answer)).forEach(answer -> {
             Describe.now(answer).forEach(description -> described(capture, description));

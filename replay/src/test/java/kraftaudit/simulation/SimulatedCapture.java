@@ -1,13 +1,13 @@
 package kraftaudit.simulation;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -53,7 +53,8 @@ public final class SimulatedCapture {
      * checks do not prevent this.
      */
     public boolean isRaced() {
-        return history.captures.stream().flatMap(other -> other.nodes.stream()).flatMap(node -> node.log.batches.stream())
+        return history.captures.stream().flatMap(other -> other.nodes.stream())
+                .flatMap(node -> Stream.concat(node.log.batches.stream(), node.batches().stream()))
                 .anyMatch(b -> b.entries.stream().anyMatch(e -> e instanceof Entry.VoterChange change && change.raced()));
     }
 

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import kraftaudit.audit.English;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 
@@ -20,24 +22,34 @@ public final class BeyondCopies {
     }
 
     /** The clearest sign, as a clause; empty if there is none. */
-    static Optional<String> of(CaptureHistory history, Recovery recovery) {
-        return epoch(history, lastEpoch(recovery)).or(() -> records(history, recovery))
+    public static Optional<String> of(CaptureHistory history, Recovery recovery) {
+        return epoch(history, lastEpoch(history)).or(() -> records(history, recovery))
             .or(() -> leader(history, recovery).map(leader -> "node " + leader.id() + " led epoch " + leader.epoch()
                 + ", and no copy has its records"));
     }
 
     /**
-     * The last leader, if only quorum-state remembers it and it may have committed records. It cannot have if a majority lacks
-     * them, unless the logs are older than the files beside them, as that of the leader itself would be.
+     * The last leader, if only quorum-state remembers it and it may have committed records. It cannot have if too many voters
+     * lack them, unless the logs are older than the files beside them, as that of the leader itself would be.
      */
     public static Optional<Leader> leader(CaptureHistory history, Recovery recovery) {
         return history.copies().stream().flatMap(copy -> Leader.named(copy).stream()).max(Comparator.comparingInt(Leader::epoch))
-            .filter(leader -> leader.epoch() > lastEpoch(recovery) && (!recovery.majorityHere()
+            .filter(leader -> leader.epoch() > lastEpoch(history) && (mayHaveMajority(leader, history, recovery)
                 || history.copies().stream().anyMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(leader.id())))));
     }
 
-    private static int lastEpoch(Recovery recovery) {
-        return recovery.ranking().stream().mapToInt(Recovery.Ranked::lastEpoch).max().orElse(-1);
+    /** If a follower's leader-epoch-checkpoint was not copied, nothing shows that it had none of the leader's records. */
+    private static boolean mayHaveMajority(Leader leader, CaptureHistory history, Recovery recovery) {
+        Predicate<CopyHistory> doubtful = copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).isEmpty()
+            && Leader.named(copy).filter(named -> named.epoch() == leader.epoch()).isPresent();
+        return recovery.lastProven().flatMap(VoterSpan::voters).map(set -> !set.hasId(leader.id()) || set.voters().stream()
+            .filter(voter -> Copies.of(history, voter).stream().allMatch(doubtful)).count() >= set.majority()).orElse(true);
+    }
+
+    /** Records behind damage count too, although a restart would drop them. */
+    private static int lastEpoch(CaptureHistory history) {
+        return history.copies().stream().mapToInt(copy -> Math.max(Copies.tip(copy).epoch(), copy.held().lastEpoch().orElse(-1)))
+            .max().orElse(-1);
     }
 
     /** Nodes that entered an epoch of which no copy has a record: the committed log may leave these copies there. */

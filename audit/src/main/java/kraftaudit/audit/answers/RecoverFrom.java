@@ -36,6 +36,9 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
             .ifPresent(leader -> reasons.add("NOT YET: " + leader.brief() + ", and the others may have gone on without it"));
         BeyondCopies.of(history, recovery).ifPresent(sign -> reasons.add("NOT YET: " + sign));
+        history.copies().stream().filter(copy -> copy.held().firstBreak().isPresent()
+            && copy.held().lastEpoch().orElse(-1) > best.lastEpoch()).findFirst().ifPresent(copy ->
+            reasons.add("NOT YET: " + copy.id().name() + " has a later epoch behind a break in its log"));
         if (recovery.badCheckpoints().contains(best.copy())) {
             reasons.add("its checkpoint is WRONG or damaged, and Kafka would start from it");
         }
@@ -50,7 +53,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy())).limit(NAMED)
             .forEach(copy -> reasons.add(copy + " has a bad checkpoint"));
         if (best.lacksUnproven() > 0) {
-            reasons.add("it lacks " + English.count(best.lacksUnproven(), "undecided record") + " that other copies hold");
+            reasons.add("other copies hold " + English.count(best.lacksUnproven(), "undecided record") + " that " + best.copy()
+                + " lacks");
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
             reasons.add((recovery.missing().size() == 1 ? "voter " : "voters ")

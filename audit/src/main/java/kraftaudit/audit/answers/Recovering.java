@@ -29,6 +29,8 @@ public final class Recovering {
     private final CaptureHistory history;
     private final Branch main;
     private final long provenEnd;
+    /** The epoch of the last proven record, if the name of a checkpoint tells it. */
+    private final OptionalInt provenEpoch;
     private final Optional<VoterSpan> lastProven;
     private final List<Voter> everAppended;
     private final Collection<EpochRange> rivals;
@@ -37,6 +39,9 @@ public final class Recovering {
         this.history = history;
         this.main = main;
         this.provenEnd = provenEnd(history, main);
+        this.provenEpoch = history.copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(checkpoint -> !history.conflict() && checkpoint.id().endOffset() == provenEnd)
+            .mapToInt(checkpoint -> checkpoint.id().epoch()).max();
         this.lastProven = votersAt(provenEnd).or(() -> votersAt(main.provenEnd()));
         List<Voter> ever = new ArrayList<>(everAppended(history));
         main.spans().stream().filter(s -> s.source() == VoterSource.STATIC).flatMap(s -> s.voters().stream())
@@ -142,7 +147,7 @@ public final class Recovering {
 
     private Recovery.Ranked ranked(CopyHistory copy, Optional<CopyHistory> best) {
         Copies.Tip tip = Copies.tip(copy);
-        long held = Copies.endOn(copy, main);
+        long held = heldEnd(copy);
         long lacksProven = Math.max(0, provenEnd - held);
         OptionalLong fork = copy.held().divergence(main.held());
         boolean older = best.isPresent() && best.get() != copy && tip.endOffset() > Copies.tip(best.get()).endOffset()
@@ -158,9 +163,9 @@ public final class Recovering {
     private Collection<EpochRange> rivals() {
         Map<Integer, EpochRange> byEpoch = new TreeMap<>();
         history.branches().stream().filter(branch -> !branch.isMain()).flatMap(branch -> branch.held().ranges().stream())
-            .filter(range -> range.endOffset() > provenEnd).forEach(range -> {
+            .filter(range -> range.endOffset() > main.provenEnd()).forEach(range -> {
                 long onMain = main.held().endOfEpoch(range.epoch(), range.endOffset() - 1);
-                long from = Math.max(range.baseOffset(), Math.max(provenEnd, onMain));
+                long from = Math.max(range.baseOffset(), Math.max(main.provenEnd(), onMain));
                 if (from < range.endOffset() && history.status(from, range.epoch()) == Status.UNPROVEN) {
                     byEpoch.merge(range.epoch(), new EpochRange(from, range.endOffset(), range.epoch()),
                         BinaryOperator.maxBy(Comparator.comparingLong(EpochRange::endOffset)));
@@ -174,8 +179,15 @@ public final class Recovering {
             copy.held().endOfEpoch(range.epoch(), Math.min(tip.endOffset(), range.endOffset()) - 1))).sum();
     }
 
+    /** A checkpoint ahead of its log can show that the last proven record is another one than a copy has at that offset. */
+    private long heldEnd(CopyHistory copy) {
+        boolean other = provenEpoch.stream().anyMatch(epoch -> copy.held().epochAt(provenEnd - 1).orElse(epoch) != epoch)
+            && copy.checkpoints().stream().noneMatch(own -> own.startable() && own.id().endOffset() >= provenEnd);
+        return Math.min(Copies.endOn(copy, main), other ? provenEnd - 1 : Long.MAX_VALUE);
+    }
+
     private boolean holdsProven(CopyHistory copy) {
-        return Copies.endOn(copy, main) >= provenEnd && missingStart(copy).isEmpty();
+        return heldEnd(copy) >= provenEnd && missingStart(copy).isEmpty();
     }
 
     /** The first offset of the state that is missing: the log starts above it, and no usable checkpoint covers it. */

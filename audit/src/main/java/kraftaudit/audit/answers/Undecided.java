@@ -76,6 +76,9 @@ public record Undecided(List<String> things, String reason) implements Answer {
             return (recovery.missing().size() == 1 ? "a copy of voter " : "copies of voters ")
                 + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may decide it";
         }
+        if (BeyondCopies.of(history, recovery).isPresent()) {
+            return "complete copies may decide it";
+        }
         Branch main = history.main().get();
         if (main.held().isEmpty() || main.provenEnd() < main.held().startOffset() || !main.held().gaps().isEmpty()) {
             return "the log is not all here";

@@ -12,7 +12,7 @@ public final class Glossary {
 
     static {
         // Status of a record, and what shows it.
-        add("PROVEN", "The record was committed, and the files show it. The proof beside it says how.");
+        add("PROVEN", "The record was committed or can no longer be lost. The proof beside it says which, and why.");
         add("UNPROVEN", "The record was written, but nothing in these copies shows whether it was committed.");
         add("LOST", "The record was written by a leader that was then replaced, and the quorum went on without it. A node that "
             + "still holds the record drops it at its next start.");

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import kraftaudit.audit.answers.BeyondCopies;
+import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -39,8 +41,9 @@ public final class VotersText {
             CaptureHistory cluster = report.cluster();
             page.line(0, 2, Words.cluster(cluster) + ": "
                 + String.join(", ", cluster.copies().stream().map(r -> r.id().name() + " (" + r.id().label() + ")").toList()));
-            // A set that was only written must not be read as the answer.
-            if (at.isEmpty() || cluster.main().filter(main -> at.getAsLong() > main.provenEnd()).isPresent()) {
+            // A set that was only written must not be read as the answer, nor the end of the copies as that of the log.
+            if (at.isEmpty() || cluster.main().filter(main -> at.getAsLong() > main.provenEnd()).isPresent()
+                || BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent()) {
                 AnswersText.answer(page, CommittedVoters.of(cluster));
             }
             render(page, cluster, at, true, Strain.of(cluster, report.findings()));

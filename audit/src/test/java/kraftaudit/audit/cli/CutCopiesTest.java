@@ -64,7 +64,8 @@ class CutCopiesTest {
     void aLogThatWentOnIsNotComplete() throws IOException {
         copy("reconfiguration", "node1");
         cut("node1", 2946);
-        delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot", "00000000000000000000.index");
+        delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot");
+        deleteAll("node1", "*index");
         String audit = Ran.run("audit", folder.toString()).flat();
         assertTrue(audit.startsWith("The log of node1 lacks its last records. "), audit);
         assertTrue(audit.contains("Undecided records 12 to 36, later records"), audit);

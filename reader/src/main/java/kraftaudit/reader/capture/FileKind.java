@@ -19,7 +19,7 @@ public enum FileKind {
     CLEAN_SHUTDOWN(true, "clean shutdown marker of a broker"),
     COPY_NOTES(true, "notes that kraft-audit collect made while copying"),
     OFFSET_INDEX(false, "offset index: only shows how far the log went"),
-    TIME_INDEX(false, "time index: derived from the segment"),
+    TIME_INDEX(false, "time index: only shows how far the log went"),
     TRANSACTION_INDEX(false, "transaction index: the metadata log does not use it"),
     PRODUCER_SNAPSHOT(false, "producer state, not a KRaft checkpoint"),
     BROKER_CHECKPOINT(false, "offset checkpoint of the broker role: never lists the metadata log"),
