@@ -93,6 +93,12 @@ public final class SimulatedCapture {
         return copy(label).checkpoints.stream().anyMatch(checkpoint -> checkpoint.end() > copy(label).log.end());
     }
 
+    /** Whether a node downloaded a checkpoint but kept its dead branch, because that has the later epoch. */
+    public boolean hasCheckpointOfOtherBranch(String label) {
+        return copy(label).checkpoints.stream().anyMatch(checkpoint -> checkpoint.end() <= copy(label).log.end()
+            && !lineage(label).has(checkpoint.end() - 1, checkpoint.epoch()));
+    }
+
     /** Whether the segments of some copy are of two times, so that they do not form one log. */
     public boolean isPatched() {
         return capture.patched();

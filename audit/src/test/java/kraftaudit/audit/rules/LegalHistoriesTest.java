@@ -96,7 +96,8 @@ class LegalHistoriesTest {
         Optional<String> label = input.clusters().get(0).copy(finding.where().copy()).map(copy -> copy.id().label());
         boolean overtaken = label.filter(capture::isOvertaken).isPresent();
         return switch (finding.ruleId()) {
-            case "O01", "E05", "C03", "C04", "C05" -> overtaken;
+            case "O01", "E05" -> overtaken;
+            case "C03", "C04", "C05" -> overtaken || label.filter(capture::hasCheckpointOfOtherBranch).isPresent();
             case "F13" -> overtaken || label.filter(capture::hasEnteredEpoch).isPresent();
             case "C06" -> overtaken || label.filter(capture::hasCheckpointAhead).isPresent();
             case "I11", "R04" -> capture.hasReplacedDisk();
