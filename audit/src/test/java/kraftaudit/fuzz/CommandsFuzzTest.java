@@ -1,12 +1,35 @@
 package kraftaudit.fuzz;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** A short slice of what {@code audit/fuzz} does, without its guidance by coverage. */
 class CommandsFuzzTest {
     private static final int ROUNDS = 8;
+    private static final int LAST_SEGMENT = 1;
+
+    /** The fuzzer found this: after a batch at the highest offset, a finding has no next offset to end at. */
+    @Test
+    void everyCommandAnswersWithABatchAtTheHighestOffsets() throws Exception {
+        List<Executable> runs = new ArrayList<>();
+        for (byte[] seed : CommandsFuzz.seeds().stream().filter(one -> one[1] == LAST_SEGMENT).toList()) {
+            for (int at = 3; at < seed.length; at += 12 + ByteBuffer.wrap(seed).getInt(at + Long.BYTES)) {
+                for (long below = 0; below < 3; below++) {
+                    byte[] whole = ByteBuffer.wrap(seed.clone()).putLong(at, Long.MAX_VALUE - below).array();
+                    runs.add(() -> CommandsFuzz.fuzzerTestOneInput(whole));
+                    runs.add(() -> CommandsFuzz.fuzzerTestOneInput(Arrays.copyOf(whole, whole.length + 1)));
+                }
+            }
+        }
+        assertAll(runs);
+    }
 
     @Test
     void everyCommandAnswersWhateverIsInAFile() throws Exception {

@@ -40,7 +40,9 @@ public final class FindingItems {
         String message = finding.message();
         Locator locator = Locator.of(where);
         long time = where.timestamp().orElse(-1);
-        return new Item(Kind.ofSeverity(finding.severity().word()), Math.max(-1, offset), offset < 0 ? -1 : offset + 1, time,
+        // A damaged file can name the highest offset, which has no next one.
+        long from = Math.max(-1, Math.min(offset, Long.MAX_VALUE - 1));
+        return new Item(Kind.ofSeverity(finding.severity().word()), from, from < 0 ? -1 : from + 1, time,
             time, finding.ruleId().equals(LOST_CHANGE) ? Optional.of(Status.LOST) : Optional.empty(),
             finding.ruleId() + " " + message, locator);
     }
