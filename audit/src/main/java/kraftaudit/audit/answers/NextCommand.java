@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.quote.Quote;
 
 /**
  * The command that shows more about a finding, ready for a shell.
@@ -63,6 +64,6 @@ public record NextCommand(String name, String operand) {
         if (windows) {
             return word.matches("[A-Za-z0-9_.:/\\\\-]+") ? word : '"' + word + '"';
         }
-        return word.matches("[A-Za-z0-9_./:@=+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return Quote.shell(word);
     }
 }

@@ -298,13 +298,11 @@ final class GuideBuilder {
 
     private List<Part> back() {
         say("""
-            Nothing was deleted. Stop every controller and every broker (step 1), and give them their former settings. On the
-            controllers, put back what is in `$OLD`:""");
-        paste("rm -r \"$DATA/__cluster_metadata-0\" && mv \"$OLD\"/* \"$DATA/\"");
-        say("""
-            The brokers know the new quorum by now and would wait for it. So delete their metadata log once more; they fetch it
-            from the old controllers:""");
-        paste("rm -r \"$DATA/__cluster_metadata-0\"");
+            Nothing was deleted. Stop every controller and every broker (step 1), and give them their former settings. On each
+            node, set the new metadata log aside and put back what is in `$OLD`:""");
+        paste("""
+            mkdir "${OLD:?}/.undone" && mv "${DATA:?}/__cluster_metadata-0" "$OLD/.undone/" &&
+              mv "$OLD"/* "$DATA/\"""");
         say("Then start all of them. Every change made to the cluster since step 4 is lost.");
         return taken();
     }

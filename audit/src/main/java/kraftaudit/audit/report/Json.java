@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import kraftaudit.audit.quote.Quote;
 
 /**
  * Writes records as JSON: fields in the order of their components, indented by two spaces, lines ending in {@code }. Unknown
@@ -62,7 +63,7 @@ public final class Json {
 
         @Override
         public SerializableString getEscapeSequence(int c) {
-            return Escape.isHidden(c) ? new SerializedString(String.format(Locale.ROOT, "\\u%04x", c)) : null;
+            return Quote.isHidden(c) ? new SerializedString(String.format(Locale.ROOT, "\\u%04x", c)) : null;
         }
     }
 

@@ -122,7 +122,7 @@ final class FollowedPlan {
         stop(nodes);
         for (int node : nodes) {
             cluster.configure(node);
-            cluster.run(node, step("How to go back").get(cluster.controllers().contains(node) ? 0 : 1));
+            cluster.run(node, step("How to go back").get(0));
         }
     }
 
