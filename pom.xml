@@ -64,6 +64,7 @@
     <junit.version>5.13.4</junit.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
+    <checkstyle.version>12.3.1</checkstyle.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
   </properties>
@@ -327,6 +328,38 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <!-- Checkstyle, once for the whole tree with its tests and samples. Its Ant task can take exempt files from a list. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <inherited>false</inherited>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <version>${checkstyle.version}</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <id>checkstyle</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <taskdef name="checkstyle" classname="com.puppycrawl.tools.checkstyle.ant.CheckstyleAntTask" />
+                <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
+                  <fileset dir="${project.basedir}" includes="**/*.java" excludes="**/target/**"
+                           excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
+                </checkstyle>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
