@@ -81,7 +81,7 @@
         <include>audit/*.md</include>
         <include>gui/*.md</include>
         <include>replay/*.md</include>
-        <include>gui/*.png</include>
+        <include>docs/**</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -89,7 +89,8 @@
   </fileSets>
   <files>
     <file>
-      <source>src/package/CHANGELOG.md</source>
+      <source>${maven.multiModuleProjectDirectory}/docs/changelog.md</source>
+      <destName>CHANGELOG.md</destName>
       <outputDirectory/>
       <fileMode>0644</fileMode>
     </file>

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
     private static final Path ROOT = Samples.all().toAbsolutePath().normalize().getParent();
     private static final Path README = ROOT.resolve("README.md");
-    private static final Path AUDIT = ROOT.resolve("audit/README.md");
+    private static final Path RULES = ROOT.resolve("docs/rules.md");
     private static final String HEAD = "| rule | severity | what holds |\n|---|---|---|\n";
 
     private static String table() {
@@ -32,15 +33,15 @@ class DocumentationTest {
 
     @Test
     void tableOfRules() throws IOException {
-        String readme = Files.readString(AUDIT);
+        String readme = Files.readString(RULES);
         int from = readme.indexOf(HEAD);
-        assertTrue(from > 0, "audit/README.md has a table of rules");
+        assertTrue(from > 0, "docs/rules.md has a table of rules");
         int to = from;
         while (readme.startsWith("|", to)) {
             to = readme.indexOf('\n', to) + 1;
         }
         if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(AUDIT, readme.substring(0, from) + table() + readme.substring(to));
+            Files.writeString(RULES, readme.substring(0, from) + table() + readme.substring(to));
             return;
         }
         assertEquals(table(), readme.substring(from, to));
@@ -67,9 +68,13 @@ class DocumentationTest {
     /** Links to files of the project lead somewhere. */
     @Test
     void linksLeadSomewhere() throws IOException {
-        Pattern link = Pattern.compile("\\]\\((?!https?:)([^)#]+)\\)");
-        for (Path page : List.of(README, AUDIT, ROOT.resolve("audit/recipes.md"),
-            ROOT.resolve("audit/recovering.md"), ROOT.resolve("samples/README.md"))) {
+        Pattern link = Pattern.compile("\\]\\((?!https?:)([^)#]+)(#[^)]*)?\\)");
+        List<Path> pages;
+        try (Stream<Path> files = Files.walk(ROOT, 2)) {
+            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+        }
+        assertTrue(pages.contains(RULES), pages::toString);
+        for (Path page : pages) {
             for (String target : link.matcher(Files.readString(page)).results().map(found -> found.group(1)).toList()) {
                 assertTrue(Files.exists(page.resolveSibling(target)), page.getFileName() + " links to " + target);
             }
@@ -79,7 +84,7 @@ class DocumentationTest {
     /** The files of the reading list exist, and an afternoon is enough to read them. */
     @Test
     void theReadingListIsShort() throws IOException {
-        String readme = Files.readString(AUDIT);
+        String readme = Files.readString(ROOT.resolve("docs/architecture.md"));
         String list = readme.substring(readme.indexOf("## Reading list"), readme.indexOf("## Adding things"));
         List<String> names = Pattern.compile("`([\\w/]*[A-Z]\\w+)`").matcher(list).results()
             .map((MatchResult found) -> found.group(1))

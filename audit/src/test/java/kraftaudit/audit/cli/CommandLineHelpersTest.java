@@ -153,7 +153,7 @@ class CommandLineHelpersTest {
     /** The help and the README name the columns that the table really has. */
     @Test
     void columnsAreDocumented() throws Exception {
-        String readme = Files.readString(Samples.all().resolveSibling("audit/README.md"));
+        String readme = Files.readString(Samples.all().resolveSibling("docs/formats.md"));
         List<List<String>> tables = new ArrayList<>(Questions.all());
         tables.removeIf(question -> !question.contains("csv"));
         tables.add(List.of("rules", "--format", "csv"));
@@ -164,7 +164,7 @@ class CommandLineHelpersTest {
             String header = Ran.run(args.toArray(String[]::new)).lines().get(0);
             assertTrue(Ran.run(command, "--help").flat().contains("Its columns: " + header.replace(",", ", ")), header);
             assertTrue(readme.contains("- `" + command + "`: `" + header + "`.\n"),
-                "audit/README.md lacks " + command + ": " + header);
+                "docs/formats.md lacks " + command + ": " + header);
         }
     }
 
