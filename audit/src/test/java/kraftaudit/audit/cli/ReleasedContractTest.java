@@ -1,0 +1,108 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Scripts and stored files of earlier releases keep working. Those releases wrote the files in {@code released}. */
+class ReleasedContractTest {
+    private static final Path RELEASED = Path.of("src/test/resources/released");
+    private static final Path SAMPLE = Samples.folder("lost-voter-change");
+
+    @TempDir
+    Path folder;
+
+    private static String stored(String name) {
+        return RELEASED.resolve(name).toString();
+    }
+
+    @Test
+    void everyFlagColumnAndFieldIsStillThere() throws Exception {
+        List<String> released = Files.readAllLines(RELEASED.resolve("contract-eb36761c.txt"));
+        Set<String> today = Contract.today(folder);
+        assertFalse(released.isEmpty());
+        assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
+    }
+
+    @Test
+    void aProfileOpens() throws Exception {
+        JsonNode profile = Ran.run("audit", "--format", "json", "--profile", stored("profile-1.json"), SAMPLE.toString()).json()
+            .get("profile");
+        assertEquals(29, profile.get("apiKey").asInt());
+        assertEquals(33, profile.get("firstLevel").asInt());
+    }
+
+    @Test
+    void anArchiveOfCollectOpensWithItsNotes() throws Exception {
+        assertEquals(Ran.run("state", "--format", "csv", SAMPLE.resolve("node3").toString()),
+            Ran.run("state", "--format", "csv", stored("collect-1.tar")));
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            Capture capture = CaptureFinder.findGiven(archives.given(List.of(RELEASED.resolve("collect-1.tar"))));
+            DirectoryScan scan = Pipe.load(capture, Pipe.Settings.defaults(), Pipe.Progress.NONE).clusters().get(0).copies()
+                .get(0).scan();
+            assertEquals(List.of(), scan.copyNotes().orElseThrow().oddities());
+        }
+    }
+
+    @Test
+    void theOutputOfRecoverOpens() throws Exception {
+        Ran voters = Ran.run("voters", "--at", "end", "--format", "csv", stored("recover-1.tar.gz"));
+        assertEquals("", voters.err());
+        assertEquals(List.of("3"), voters.csv().stream().map(row -> row.get("voter_id")).toList());
+    }
+
+    /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
+    @Test
+    void aCaseFolderKeepsItsNames() throws Exception {
+        Path today = folder.resolve("case");
+        Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            Path stored = archives.unpack(RELEASED.resolve("case-1.tar.gz")).path();
+            for (String line : Files.readAllLines(stored.resolve("manifest.sha256"))) {
+                String name = line.substring(line.lastIndexOf(' ') + 1);
+                Set<String> gone = names(stored.resolve(name));
+                gone.removeAll(names(today.resolve(name)));
+                gone.removeIf(renamed -> renamed.matches(".*replicas?"));
+                assertEquals(Set.of(), gone, name);
+            }
+        }
+    }
+
+    private static Set<String> names(Path file) throws IOException {
+        Set<String> names = new TreeSet<>();
+        String text = Files.readString(file);
+        if (file.toString().endsWith(".csv")) {
+            names.addAll(List.of(text.lines().findFirst().orElseThrow().split(",")));
+        } else if (text.startsWith("{")) {
+            fields("$", new ObjectMapper().readTree(text), names);
+        }
+        return names;
+    }
+
+    private static void fields(String path, JsonNode node, Set<String> names) {
+        if (node.isArray()) {
+            node.forEach(element -> fields(path + "[]", element, names));
+        }
+        node.properties().forEach(field -> {
+            names.add(path + "." + field.getKey());
+            fields(path + "." + field.getKey(), field.getValue(), names);
+        });
+    }
+}
