@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What one record did to one entity.
  *
- * @param entity      as it is when the listener is called; its name never changes
+ * @param entity      as it is just after the record; immutable
  * @param differences at least one, by attribute
  * @param at          the record
  * @param baseOffset  of the record's batch: records of one batch were decided together
@@ -49,6 +49,15 @@ public record Change(Entity entity, Action action, List<Difference> differences,
         /** A record changed an entity. */
         void changed(Change change);
 
+        /** A record changed a partition. Override it to get the typed values, which is much faster. */
+        default void partitionChanged(PartitionChange change) {
+            change.asChange().ifPresent(this::changed);
+        }
+
+        /** A batch or a transaction has ended. Its changes took effect together. */
+        default void decided() {
+        }
+
         /**
          * The records that follow are missing: nothing shows how long anything lasted after this.
          *
@@ -57,7 +66,7 @@ public record Change(Entity entity, Action action, List<Difference> differences,
         default void missing(Origin last) {
         }
 
-        /** A checkpoint gave the whole state. What it changed was passed on before. */
+        /** A checkpoint gave the state, at its end or filled in backwards. What it changed was passed on before. */
         default void restored(Origin checkpoint) {
         }
     }

@@ -30,7 +30,7 @@ final class Codes {
         return words.getOrDefault(code, "unknown (" + code + ")");
     }
 
-    private static int code(DecodedRecord in, String field) {
+    static int code(DecodedRecord in, String field) {
         return (int) in.number(in.field(DecodedRecord.ROOT, field));
     }
 

@@ -1,7 +1,5 @@
 package kraftaudit.replay.state;
 
-import kraftaudit.reader.batch.Batches;
-
 /**
  * The record that set a value.
  *
@@ -12,13 +10,4 @@ import kraftaudit.reader.batch.Batches;
  *                   part of the log that is not in the capture
  */
 public record Origin(long offset, int epoch, long timestamp, boolean checkpoint) {
-    /** The first record of the current batch. */
-    static Origin ofBatch(Batches in) {
-        return new Origin(in.baseOffset(), in.epoch(), in.baseTimestamp(), false);
-    }
-
-    /** A later record of the same batch. */
-    Origin plus(int records) {
-        return records == 0 ? this : new Origin(offset + records, epoch, timestamp, checkpoint);
-    }
 }

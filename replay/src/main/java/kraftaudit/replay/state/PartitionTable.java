@@ -1,9 +1,9 @@
 package kraftaudit.replay.state;
 
-import java.util.Arrays;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The partitions of a topic by number. Kafka numbers them from 0, so an array finds them fastest. A number far beyond the others,
@@ -12,23 +12,25 @@ import java.util.stream.Stream;
 final class PartitionTable {
     private static final int SPARE = 1 << 10;
 
-    private Entity[] dense = {};
-    private TreeMap<Integer, Entity> sparse;
+    private PartitionEntity[] dense = {};
+    private TreeMap<Integer, PartitionEntity> sparse;
     private int count;
 
     /** The partition with a number, or null. */
-    Entity get(int number) {
-        if (number >= 0 && number < dense.length) {
+    PartitionEntity get(int number) {
+        if (number >= 0 && number < dense.length && dense[number] != null) {
             return dense[number];
         }
         return sparse == null ? null : sparse.get(number);
     }
 
-    void put(int number, Entity partition) {
+    void put(int number, PartitionEntity partition) {
         count++;
         if (number >= 0 && number < 2 * count + SPARE) {
             if (number >= dense.length) {
-                dense = Arrays.copyOf(dense, Math.max(number + 1, dense.length + (dense.length >> 1)));
+                PartitionEntity[] larger = new PartitionEntity[Math.max(number + 4, 2 * dense.length)];
+                System.arraycopy(dense, 0, larger, 0, dense.length);
+                dense = larger;
             }
             dense[number] = partition;
         } else {
@@ -40,7 +42,7 @@ final class PartitionTable {
     void remove(int number) {
         if (get(number) != null) {
             count--;
-            if (number >= 0 && number < dense.length) {
+            if (number >= 0 && number < dense.length && dense[number] != null) {
                 dense[number] = null;
             } else {
                 sparse.remove(number);
@@ -53,9 +55,17 @@ final class PartitionTable {
     }
 
     /** In the order of their numbers. */
-    Stream<Entity> all() {
-        Stream<Entity> found = Arrays.stream(dense).filter(Objects::nonNull);
-        return sparse == null ? found : Stream.concat(found, sparse.values().stream())
-            .sorted((a, b) -> Integer.compare(a.partition(), b.partition()));
+    List<PartitionEntity> all() {
+        List<PartitionEntity> found = new ArrayList<>(count);
+        for (PartitionEntity partition : dense) {
+            if (partition != null) {
+                found.add(partition);
+            }
+        }
+        if (sparse != null) {
+            found.addAll(sparse.values());
+            found.sort(Comparator.comparingInt(Entity::partition));
+        }
+        return found;
     }
 }

@@ -26,7 +26,8 @@ public final class Partitions {
     public static final String DIRECTORIES = "directories";
 
     /** Keys of PartitionRecord and PartitionChangeRecord. */
-    static final int[] KEYS = {3, 5};
+    static final int CREATE = 3;
+    static final int CHANGE = 5;
 
     private static final Value RECOVERING = new Value.Text("recovering");
     private static final int NO_CHANGE = -2;
@@ -34,24 +35,11 @@ public final class Partitions {
     private Partitions() {
     }
 
-    /** A PartitionRecord sets every attribute. */
-    static void replace(DecodedRecord in, Patch patch) {
-        for (int field = in.first(DecodedRecord.ROOT); field < in.end(DecodedRecord.ROOT); field = in.end(field)) {
-            String name = in.name(field);
-            switch (name) {
-                case "partitionId", "topicId", "_unknownTaggedFields" -> {
-                }
-                case LEADER -> patch.set(name, leader((int) in.number(field)));
-                case ISR, REPLICAS -> patch.set(name, Shapes.ids(in, field));
-                case LEADER_RECOVERY_STATE -> patch.set(name, recovery((int) in.number(field)));
-                case DIRECTORIES -> patch.set(name, directories(in, field));
-                default -> patch.set(name, Shapes.value(in, field));
-            }
-        }
-    }
-
-    /** A PartitionChangeRecord sets the fields that it has, and raises the epochs, which it does not hold. */
-    static void change(DecodedRecord in, Patch patch) {
+    /** A PartitionRecord sets every attribute, a PartitionChangeRecord the fields that it has. */
+    static void read(DecodedRecord in, boolean whole, PartitionEdit edit) {
+        DirectoryId topic = in.uuid(in.field(DecodedRecord.ROOT, "topicId"));
+        edit.begin(topic.mostSignificant(), topic.leastSignificant(),
+            (int) in.number(in.field(DecodedRecord.ROOT, "partitionId")), whole);
         for (int field = in.first(DecodedRecord.ROOT); field < in.end(DecodedRecord.ROOT); field = in.end(field)) {
             String name = in.name(field);
             if (!in.isGiven(field)) {
@@ -61,50 +49,57 @@ public final class Partitions {
                 case "partitionId", "topicId", "_unknownTaggedFields" -> {
                 }
                 case LEADER -> {
-                    if (in.number(field) != NO_CHANGE) {
-                        patch.set(LEADER, leader((int) in.number(field)));
-                        patch.raise(LEADER_EPOCH);
+                    if (whole || in.number(field) != NO_CHANGE) {
+                        edit.set(LEADER, leader((int) in.number(field)));
                     }
                 }
                 case LEADER_RECOVERY_STATE -> {
                     if (in.number(field) >= 0) {
-                        patch.set(name, recovery((int) in.number(field)));
+                        edit.set(name, recovery((int) in.number(field)));
                     }
                 }
-                case ISR, REPLICAS -> patch.set(name, Shapes.ids(in, field));
-                case DIRECTORIES -> patch.set(name, directories(in, field));
-                default -> patch.set(name, Shapes.value(in, field));
+                case ISR, REPLICAS -> edit.set(name, Shapes.ids(in, field));
+                case DIRECTORIES -> edit.set(name, directories(in, field));
+                default -> edit.set(name, Shapes.value(in, field));
             }
         }
-        patch.raise(PARTITION_EPOCH);
     }
 
-    /** What a ClearElrRecord does to each partition with eligible leaders. */
-    static Patch clearElr(Patch patch) {
-        return patch.set(ELIGIBLE_LEADER_REPLICAS, Value.NONE).set(LAST_KNOWN_ELR, Value.NONE).raise(PARTITION_EPOCH);
-    }
-
-    static boolean hasEligibleLeaders(Entity partition) {
-        return partition.value(ELIGIBLE_LEADER_REPLICAS).isGiven() || partition.value(LAST_KNOWN_ELR).isGiven();
+    /** What a ClearElrRecord does. It changes only partitions with eligible leaders. */
+    static PartitionState clearElr(PartitionState before) {
+        Value eligible = before.get(PartitionState.ELR);
+        Value lastKnown = before.get(PartitionState.LAST_KNOWN_ELR);
+        if (eligible == Value.NONE && lastKnown == Value.NONE) {
+            return before;
+        }
+        return before.with(PartitionState.ELR, Value.NONE).with(PartitionState.LAST_KNOWN_ELR, Value.NONE)
+            .with(PartitionState.PARTITION_EPOCH, eligible.isGiven() || lastKnown.isGiven()
+                ? PartitionEdit.plus(before.get(PartitionState.PARTITION_EPOCH), 1) : Value.UNKNOWN);
     }
 
     private static Value leader(int id) {
         return id < 0 ? new Value.Ids() : new Value.Ids(id);
     }
 
-    private static Value recovery(int state) {
+    static Value recovery(int state) {
         return state == 1 ? RECOVERING : Value.NONE;
     }
 
-    /** Ids below 2 mean that no directory is known yet. A list of only such ids counts as no value. */
     private static Value directories(DecodedRecord in, int field) {
         List<DirectoryId> ids = new ArrayList<>();
-        boolean known = false;
         for (int element = in.first(field); element < in.end(field); element = in.end(element)) {
-            DirectoryId id = in.uuid(element);
-            ids.add(id);
-            known |= id.mostSignificant() != 0 || id.leastSignificant() > 1;
+            ids.add(in.uuid(element));
         }
-        return known ? new Value.Directories(ids) : Value.NONE;
+        return directories(ids);
+    }
+
+    /** Ids below 2 mean that no directory is known yet. A list of only such ids counts as no value. */
+    static Value directories(List<DirectoryId> ids) {
+        for (int i = 0; i < ids.size(); i++) {
+            if (ids.get(i).mostSignificant() != 0 || ids.get(i).leastSignificant() > 1) {
+                return new Value.Directories(ids);
+            }
+        }
+        return Value.NONE;
     }
 }

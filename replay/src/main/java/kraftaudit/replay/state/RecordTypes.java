@@ -1,8 +1,11 @@
 package kraftaudit.replay.state;
 
+import static kraftaudit.replay.state.Codes.code;
+
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import kraftaudit.reader.record.DecodedRecord;
@@ -23,86 +26,92 @@ final class RecordTypes {
         /** Sets some attributes. */
         PATCHES,
         REMOVES,
+        /** Creates or changes a partition, see {@link PartitionEdit}. */
+        PARTITION,
+        /** Clears the eligible leaders of all partitions of one topic, or of all topics if the name is empty. */
+        CLEARS_ELR,
         /** Changes nothing. */
         NONE
     }
 
     /** Finds the entity that a record is about. */
     interface Subject {
-        /** The entity, which is created if it is not there yet. */
-        Entity of(ClusterState state, DecodedRecord in);
+        Target of(DecodedRecord in);
     }
 
     /** One record type. */
     record RecordType(int key, Effect effect, Subject subject, BiConsumer<DecodedRecord, Patch> attributes) {
+        Edit edit(DecodedRecord in) {
+            Patch patch = new Patch(effect != Effect.PATCHES);
+            attributes.accept(in, patch);
+            return new Edit(subject.of(in), effect, patch);
+        }
     }
 
-    private static final Value TRUE = new Value.Text("true");
-    private static final Value FALSE = new Value.Text("false");
+    static final Value TRUE = new Value.Text("true");
+    static final Value FALSE = new Value.Text("false");
 
     private static final List<RecordType> ROWS = List.of(
         sets(0, byNumber(Kind.BROKER, "brokerId"), RecordTypes::broker),
         removes(1, byNumber(Kind.BROKER, "brokerId")),
-        sets(2, (state, in) -> state.topic(in.uuid(field(in, "topicId")), text(in, "name")), allBut("name")),
-        sets(3, (state, in) -> partition(state, in, true), Partitions::replace),
+        sets(2, in -> new Target(Kind.TOPIC, in.uuid(field(in, "topicId")), text(in, "name"), null), allBut("name")),
+        row(Partitions.CREATE, Effect.PARTITION, RecordTypes::cluster),
         patches(4, RecordTypes::resource, (in, patch) -> patch.set(text(in, "name"), Shapes.value(in, field(in, "value")))),
-        patches(5, (state, in) -> partition(state, in, false), Partitions::change),
+        row(Partitions.CHANGE, Effect.PARTITION, RecordTypes::cluster),
         patches(7, byNumber(Kind.BROKER, "id"), (in, patch) -> patch.set("fenced", TRUE)),
         patches(8, byNumber(Kind.BROKER, "id"), (in, patch) -> patch.set("fenced", FALSE)),
-        removes(9, (state, in) -> state.topic(in.uuid(field(in, "topicId")), "")),
+        removes(9, in -> Target.byId(Kind.TOPIC, in.uuid(field(in, "topicId")))),
         sets(10, byName(Kind.TOKEN, "tokenId"), allBut("tokenId")),
         patches(11, byName(Kind.USER, "name"), RecordTypes::credential),
         patches(12, byName(Kind.FEATURE, "name"), (in, patch) -> patch.set("level", level(in, "featureLevel"))),
         patches(14, RecordTypes::quotaEntity, (in, patch) -> patch.set(text(in, "key"),
-            in.bool(field(in, "remove")) ? Value.NONE : new Value.Text(Double.toString(in.fraction(field(in, "value")))))),
+            in.bool(field(in, "remove")) ? Value.NONE : amount(in.fraction(field(in, "value"))))),
         patches(15, RecordTypes::cluster, (in, patch) ->
         patch.set("nextProducerId", Shapes.value(in, field(in, "nextProducerId")))),
         removes(16, byName(Kind.FEATURE, "name")),
         patches(17, byNumber(Kind.BROKER, "brokerId"), RecordTypes::brokerChange),
         sets(18, RecordTypes::acl, (in, patch) -> patch.set(text(in, "principal"), new Value.Text(Codes.permission(in) + " "
             + Codes.operation(in) + " from " + text(in, "host")))),
-        removes(19, RecordTypes::acl),
+        removes(19, in -> Target.byId(Kind.ACL, in.uuid(field(in, "id")))),
         patches(21, RecordTypes::cluster, (in, patch) -> patch.set("zkMigrationState", Codes.zkMigration(in))),
         patches(22, byName(Kind.USER, "name"), (in, patch) -> patch.set(Codes.mechanism(in), Value.NONE)),
         removes(26, byName(Kind.TOKEN, "tokenId")),
         sets(27, byNumber(Kind.CONTROLLER, "controllerId"), allBut("controllerId", "zkMigrationReady")),
+        row(28, Effect.CLEARS_ELR, byName(Kind.TOPIC, "topicName")),
         removes(29, byNumber(Kind.CONTROLLER, "controllerId")),
         patches(-3, RecordTypes::cluster, (in, patch) ->
         patch.set(QUORUM_LEADER, new Value.Ids((int) in.number(field(in, "leaderId"))))),
-        patches(-6, (state, in) -> state.entity(Kind.FEATURE, "kraft.version"),
+        patches(-6, in -> Target.named(Kind.FEATURE, "kraft.version"),
         (in, patch) -> patch.set("level", level(in, "kRaftVersion"))),
         patches(-7, RecordTypes::cluster, (in, patch) -> patch.set("voters", voters(in, field(in, "voters")))),
         // NoOp, begin and end of transactions, which StateFold already knows, and header and footer of checkpoints.
         none(20), none(23), none(24), none(25), none(-4), none(-5));
-
-    /** Clears the eligible leaders of all partitions of one topic, or of all. */
-    static final int CLEAR_ELR = 28;
 
     /** Control records have the lowest keys. */
     private static final int LOWEST_KEY = -16;
 
     /** By key, the lowest first. */
     private final RecordType[] byKey;
+    private final int clusterIdKey;
 
     /**
      * @param clusterIdKey the key of the profile's ClusterIdRecord, which takes precedence over Kafka's own use of that key
      * @param partitions   whether records of partitions count
      */
     RecordTypes(int clusterIdKey, boolean partitions) {
+        this.clusterIdKey = clusterIdKey;
         int highest = ROWS.stream().mapToInt(RecordType::key).max().orElseThrow();
         byKey = new RecordType[Math.max(clusterIdKey, highest) + 1 - LOWEST_KEY];
         ROWS.forEach(row -> byKey[row.key() - LOWEST_KEY] = row);
-        for (int key : partitions ? new int[0] : Partitions.KEYS) {
+        for (int key : partitions ? new int[0] : new int[] {Partitions.CREATE, Partitions.CHANGE}) {
             byKey[key - LOWEST_KEY] = none(key);
         }
         byKey[clusterIdKey - LOWEST_KEY] = patches(clusterIdKey, RecordTypes::cluster,
             (in, patch) -> patch.set("clusterId", Shapes.value(in, field(in, "clusterId"))));
     }
 
-    /** Whether records of this key can change the state, or are of an unknown type. */
-    boolean matters(int key) {
-        RecordType type = of(key);
-        return type == null || type.effect() != Effect.NONE;
+    boolean isOfProfile(int key) {
+        return key == clusterIdKey;
     }
 
     /** The row of a key, or null. */
@@ -122,12 +131,15 @@ final class RecordTypes {
     }
 
     private static RecordType removes(int key, Subject subject) {
-        return new RecordType(key, Effect.REMOVES, subject, (in, patch) -> {
-        });
+        return row(key, Effect.REMOVES, subject);
     }
 
     private static RecordType none(int key) {
-        return new RecordType(key, Effect.NONE, RecordTypes::cluster, (in, patch) -> {
+        return row(key, Effect.NONE, RecordTypes::cluster);
+    }
+
+    private static RecordType row(int key, Effect effect, Subject subject) {
+        return new RecordType(key, effect, subject, (in, patch) -> {
         });
     }
 
@@ -140,11 +152,11 @@ final class RecordTypes {
     }
 
     private static Subject byNumber(Kind kind, String field) {
-        return (state, in) -> state.entity(kind, Long.toString(in.number(field(in, field))));
+        return in -> Target.of(kind, (int) in.number(field(in, field)));
     }
 
     private static Subject byName(Kind kind, String field) {
-        return (state, in) -> state.entity(kind, text(in, field));
+        return in -> Target.named(kind, text(in, field));
     }
 
     /** Every field of the record but these is an attribute. */
@@ -161,37 +173,40 @@ final class RecordTypes {
 
     // ---- the entities of rows ----
 
-    private static Entity cluster(ClusterState state, DecodedRecord in) {
-        return state.entity(Kind.CLUSTER, CLUSTER);
+    private static Target cluster(DecodedRecord in) {
+        return Target.CLUSTER;
     }
 
-    private static Entity partition(ClusterState state, DecodedRecord in, boolean created) {
-        return state.partition(in.uuid(field(in, "topicId")), (int) in.number(field(in, "partitionId")), created);
+    private static Target resource(DecodedRecord in) {
+        return Target.of(Kind.CONFIG, new ConfigResource(code(in, "resourceType"), text(in, "resourceName")));
     }
 
-    private static Entity resource(ClusterState state, DecodedRecord in) {
-        String name = text(in, "resourceName");
-        return state.entity(Kind.CONFIG, Codes.configResource((int) in.number(field(in, "resourceType")))
-            + (name.isEmpty() ? "" : " " + name));
-    }
-
-    private static Entity quotaEntity(ClusterState state, DecodedRecord in) {
-        StringJoiner name = new StringJoiner(", ");
+    /** The parts have no order: a migration writes them in another one than a checkpoint. */
+    private static Target quotaEntity(DecodedRecord in) {
+        Set<String> names = new TreeSet<>();
         int parts = field(in, "entity");
         for (int part = in.first(parts); part < in.end(parts); part = in.end(part)) {
             int called = in.field(part, "entityName");
-            name.add(in.text(in.field(part, "entityType")) + " " + (in.isGiven(called) ? in.text(called) : "<default>"));
+            names.add(in.text(in.field(part, "entityType")) + " " + (in.isGiven(called) ? in.text(called) : "<default>"));
         }
-        return state.entity(Kind.QUOTA, name.toString());
+        return Target.named(Kind.QUOTA, String.join(", ", names));
     }
 
     /** ACLs are found by id, since the record that removes one has no other field. */
-    private static Entity acl(ClusterState state, DecodedRecord in) {
-        return state.acl(in.uuid(field(in, "id")), () -> Codes.resource((int) in.number(field(in, "resourceType")))
-            + " " + text(in, "resourceName") + Codes.pattern((int) in.number(field(in, "patternType"))));
+    private static Target acl(DecodedRecord in) {
+        AclBinding acl = new AclBinding(code(in, "resourceType"), text(in, "resourceName"), code(in, "patternType"),
+            text(in, "principal"), text(in, "host"), code(in, "operation"), code(in, "permissionType"));
+        return new Target(Kind.ACL, in.uuid(field(in, "id")),
+            Codes.resource(acl.resourceType()) + " " + acl.resourceName() + Codes.pattern(acl.patternType()), acl);
     }
 
     // ---- the attributes of rows ----
+
+    /** As Kafka's tools print it, but without an exponent. */
+    private static Value amount(double value) {
+        return new Value.Text(Math.abs(value) >= 1e7 && Math.abs(value) < 1e20 && value == Math.rint(value)
+            ? BigDecimal.valueOf(value).setScale(1).toPlainString() : Double.toString(value));
+    }
 
     private static Value level(DecodedRecord in, String name) {
         long level = in.number(field(in, name.equals("featureLevel") && !in.isGiven(field(in, name)) ? "maxFeatureLevel" : name));

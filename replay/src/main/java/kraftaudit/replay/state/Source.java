@@ -1,52 +1,31 @@
 package kraftaudit.replay.state;
 
-/**
- * Where the record that is being applied comes from. An {@link Origin} for each of millions of partitions would take more memory
- * than all else, so entities keep the one of the batch, and how far the record is behind it.
- */
+import kraftaudit.reader.batch.Batches;
+
+/** Where the record that is being applied comes from. All records of a checkpoint share one {@link Origin}. */
 final class Source {
-    /** One element: the origin of the batch's first record, or of a checkpoint. */
-    private Origin[] batch;
-    private int index;
-    private long baseOffset;
-    private Origin origin;
+    private final Batches in;
+    private final Origin checkpoint;
 
-    Source() {
+    /** @param checkpoint null for a log */
+    Source(Batches in, Origin checkpoint) {
+        this.in = in;
+        this.checkpoint = checkpoint;
     }
 
-    Source(Origin origin) {
-        batch(origin);
+    boolean isCheckpoint() {
+        return checkpoint != null;
     }
 
-    /** Begins with records that all have this origin, or are counted from it. */
-    void batch(Origin first) {
-        batch = new Origin[] {first};
-        baseOffset = first.offset();
-        record(0);
-    }
-
-    /** Moves on to a record of the batch. */
-    void record(int number) {
-        index = number;
-        origin = null;
-    }
-
-    Origin[] batch() {
-        return batch;
-    }
-
-    int index() {
-        return index;
+    long offset() {
+        return checkpoint != null ? checkpoint.offset() : in.offset();
     }
 
     long baseOffset() {
-        return baseOffset;
+        return checkpoint != null ? checkpoint.offset() : in.baseOffset();
     }
 
     Origin origin() {
-        if (origin == null) {
-            origin = batch[0].plus(index);
-        }
-        return origin;
+        return checkpoint != null ? checkpoint : new Origin(in.offset(), in.epoch(), in.baseTimestamp(), false);
     }
 }

@@ -1,49 +1,50 @@
 package kraftaudit.replay.state;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
-import kraftaudit.reader.record.DecodedRecord;
-import kraftaudit.reader.record.Decoder;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.LogPieces.Piece;
 import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.HeldOffsets;
 
 /**
  * Reads along a branch of the log and keeps the state of the cluster up to date. If the log does not begin at 0 or has a gap, the
- * next checkpoint supplies what is missing. Up to there, the state keeps what was known before the gap, and what may have changed
- * in it counts as doubted.
+ * next checkpoint supplies what is missing, from the first record that leads to it on (see {@link Backfill}). Without such a
+ * checkpoint, the state keeps what was known before the gap, and what may have changed in it counts as doubted.
  *
  * <p>Close it after use: it keeps the file open that it read last.
  */
 public final class StateFold implements AutoCloseable {
-    private final Schemas schemas;
-    private final RecordTypes types;
-    private final List<Piece> pieces;
+    private final HeldOffsets held;
+    private final List<LogPieces.Piece> pieces;
     private final List<CheckpointFacts> checkpoints;
     private final Uncounted uncounted;
+    private final EditReader reader;
+    private final List<Unreplayable> unreplayable = new ArrayList<>();
 
     private ClusterState state;
     private long position;
-    private boolean complete;
-    /** Whether the state was complete at any time. */
+    /** Whether anything was applied or loaded. */
     private boolean begun;
     private Optional<CheckpointFacts> base = Optional.empty();
+    /** Present until the log reaches the checkpoint that the state was filled in from. */
+    private Optional<Backfill> backfill = Optional.empty();
+    /** The checkpoint that the state could not be filled in from. */
+    private CheckpointFacts unfit;
     private int nextPiece;
-    private int nextCheckpoint;
-    private final Decoder decoder;
-    private final DecodedRecord values = new DecodedRecord();
-    private final Source source = new Source();
     /** The file that was read last, and the piece of the log that was read in it. */
     private Batches open;
-    private Piece openFor;
+    private LogPieces.Piece openFor;
 
     /** Starts at the beginning of the branch, with no record applied. */
     public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile) {
@@ -52,18 +53,17 @@ public final class StateFold implements AutoCloseable {
 
     /** @param partitions whether the state has partitions, which take most of the time to read */
     public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile, boolean partitions) {
-        this.schemas = schemas.with(profile);
-        this.decoder = new Decoder(this.schemas, false);
-        this.types = new RecordTypes(profile.apiKey(), partitions);
+        this.held = branch.held();
         this.pieces = LogPieces.of(history, branch);
-        this.checkpoints = branch.copies().stream().flatMap(name -> history.copy(name).stream())
-            .flatMap(copy -> copy.checkpoints().stream())
-            .filter(CheckpointFacts::usable).sorted(Comparator.comparing(CheckpointFacts::id)).toList();
-        this.uncounted = new Uncounted(branch.state().transactions(), branch.held());
+        this.checkpoints = history.copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(facts -> facts.usable() && (branch.copies().contains(facts.copy()) || leadsTo(facts)))
+            .sorted(Comparator.comparing(CheckpointFacts::id)).toList();
+        this.reader = new EditReader(schemas.with(profile), new RecordTypes(profile.apiKey(), partitions),
+            checkpoints.size() < 2 ? 0 : checkpoints.get(checkpoints.size() - 1).file().length() / 256);
+        this.uncounted = new Uncounted(branch.state().transactions(), held);
         this.position = pieces.isEmpty() ? 0 : pieces.get(0).from();
-        this.complete = position == 0 && !pieces.isEmpty();
-        this.begun = complete;
-        this.state = new ClusterState(types, !complete);
+        this.begun = position == 0 && !pieces.isEmpty();
+        this.state = new ClusterState(!begun);
     }
 
     /** The state with every record below {@link #position} applied. It changes when the fold moves on. */
@@ -80,21 +80,36 @@ public final class StateFold implements AutoCloseable {
     }
 
     /**
-     * Whether the state is complete and certain. If the log begins late, it has only what changed since; after a gap, anything
-     * may have changed that no later record sets. The next checkpoint ends both.
+     * Whether the state is complete and certain. If the log begins late or has a gap, some values are unknown up to the next
+     * checkpoint.
      */
     public boolean isComplete() {
-        return complete;
+        return !state.isPartial() && backfill.isEmpty();
     }
 
-    /** The checkpoint that the state began with; empty if the log was enough. */
-    Optional<CheckpointFacts> base() {
+    /** The checkpoint that the state began with, or was filled in from; empty if the log was enough. */
+    public Optional<CheckpointFacts> base() {
         return base;
     }
 
     /** The whole checkpoints on the branch, by end offset. */
-    List<CheckpointFacts> checkpoints() {
+    public List<CheckpointFacts> checkpoints() {
         return checkpoints;
+    }
+
+    /** Records so far that Kafka cannot replay: the first of the log, and the first after each checkpoint. */
+    public List<Unreplayable> unreplayable() {
+        return List.copyOf(unreplayable);
+    }
+
+    /** Whether the branch holds the last record that a checkpoint covers. */
+    boolean leadsTo(CheckpointFacts checkpoint) {
+        return held.epochAt(checkpoint.id().endOffset() - 1).equals(OptionalInt.of(checkpoint.id().epoch()));
+    }
+
+    /** Decodes every record. The result must be the same. */
+    void readThoroughly() {
+        reader.readThoroughly();
     }
 
     /**
@@ -104,60 +119,65 @@ public final class StateFold implements AutoCloseable {
      */
     public void advance(long highWatermark, Change.Listener listener) throws IOException {
         long end = uncounted.visibleEnd(highWatermark);
-        boolean more = true;
-        while (more) {
-            Optional<CheckpointFacts> checkpoint = complete ? Optional.empty() : nextCheckpoint(position, end);
-            records(checkpoint.map(next -> next.id().endOffset()).orElse(end), listener);
-            if (checkpoint.isPresent()) {
-                load(checkpoint.get(), listener);
-            } else {
-                more = complete && position < end
-                    && (nextPiece < pieces.size() && pieces.get(nextPiece).from() < end
-                    || nextCheckpoint(position + 1, end).isPresent());
-                complete &= !more;
+        while (position <= end) {
+            if (state.isPartial()) {
+                restore(listener);
             }
-        }
-    }
-
-    /** The first checkpoint in {@code [from, end]} that was not loaded. */
-    private Optional<CheckpointFacts> nextCheckpoint(long from, long end) {
-        while (nextCheckpoint < checkpoints.size() && checkpoints.get(nextCheckpoint).id().endOffset() < from) {
-            nextCheckpoint++;
-        }
-        return nextCheckpoint < checkpoints.size() && checkpoints.get(nextCheckpoint).id().endOffset() <= end
-            ? Optional.of(checkpoints.get(nextCheckpoint)) : Optional.empty();
-    }
-
-    /** Applies records up to an offset. A complete state stops at a gap, an incomplete one continues after it. */
-    private void records(long to, Change.Listener listener) throws IOException {
-        while (nextPiece < pieces.size() && pieces.get(nextPiece).from() < to && position < to) {
-            Piece piece = pieces.get(nextPiece);
-            if (piece.from() > position && complete) {
+            long log = nextPiece < pieces.size() ? pieces.get(nextPiece).from() : Long.MAX_VALUE;
+            long checkpoint = isComplete() && log <= position ? Long.MAX_VALUE : endOfCheckpointAfter(position);
+            if (log <= position && position < end) {
+                records(Math.min(end, checkpoint), listener);
+            } else if (log > position && (log < end || checkpoint <= end && checkpoint < Long.MAX_VALUE)) {
+                passGap(Math.min(log, checkpoint), listener);
+            } else {
                 return;
             }
-            passGap(piece.from(), listener);
-            long end = Math.min(to, piece.to());
-            if (position < end) {
-                apply(opened(piece, end), state, Optional.empty(), listener);
-                position = end;
-            }
-            if (end == piece.to()) {
-                nextPiece++;
-            }
         }
     }
 
-    /** Moves on to an offset if the records up to it are missing. */
+    /** The first checkpoint that ends at or after an offset. */
+    private Optional<CheckpointFacts> checkpointFrom(long offset) {
+        int index = Sorted.first(checkpoints.size(), i -> checkpoints.get(i).id().endOffset() >= offset);
+        return index < checkpoints.size() ? Optional.of(checkpoints.get(index)) : Optional.empty();
+    }
+
+    private long endOfCheckpointAfter(long offset) {
+        return offset == Long.MAX_VALUE ? offset : checkpointFrom(offset + 1).map(next -> next.id().endOffset())
+            .orElse(Long.MAX_VALUE);
+    }
+
+    /** Applies the records of the next piece, up to an offset. */
+    private void records(long to, Change.Listener listener) throws IOException {
+        LogPieces.Piece piece = pieces.get(nextPiece);
+        long end = Math.min(to, piece.to());
+        reader.log(opened(piece, position, end), uncounted, new StateEditor(state, listener, this::cannotReplay));
+        position = end;
+        begun = true;
+        nextPiece += end == piece.to() ? 1 : 0;
+        if (backfill.isPresent() && position == base.orElseThrow().id().endOffset()) {
+            backfill.get().arrived();
+            backfill = Optional.empty();
+        }
+    }
+
+    private void cannotReplay(Unreplayable fault) {
+        if (unreplayable.isEmpty()
+            || endOfCheckpointAfter(unreplayable.get(unreplayable.size() - 1).at().offset()) <= fault.at().offset()) {
+            unreplayable.add(fault);
+        }
+    }
+
+    /** Moves on to an offset. The records up to it are missing. */
     private void passGap(long to, Change.Listener listener) {
-        if (to > position) {
+        if (begun) {
             listener.missing(last());
             state.passGap(to);
-            position = to;
         }
+        position = to;
     }
 
-    /** The last record before the position, or the checkpoint that ends there. */
-    private Origin last() {
+    /** The last record before the position, or the checkpoint that ends there. Valid at a gap and at the end of the log. */
+    public Origin last() {
         if (nextPiece > 0 && pieces.get(nextPiece - 1).to() == position) {
             Run run = pieces.get(nextPiece - 1).run();
             return new Origin(position - 1, run.epoch(), run.lastTimestamp(), false);
@@ -165,53 +185,79 @@ public final class StateFold implements AutoCloseable {
         return base.map(StateFold::origin).orElse(new Origin(position - 1, -1, -1, false));
     }
 
-    /** The records of a piece from the position on. */
-    private Batches opened(Piece piece, long end) throws IOException {
-        if (openFor == piece) {
-            open.seekOn(position, end);
+    private Batches opened(LogPieces.Piece piece, long from, long end) throws IOException {
+        if (openFor == piece && from > piece.from()) {
+            open.seekOn(from, end);
             return open;
         }
         if (openFor == null || openFor.scan() != piece.scan()) {
             open = Batches.open(piece.scan().file()).withoutNoOps();
         }
         openFor = piece;
-        open.seek(List.of(piece.run()), position, end);
+        open.seek(List.of(piece.run()), from, end);
         return open;
     }
 
-    /** Continues from a checkpoint. Changes in a gap before it are passed on here, with the checkpoint as their origin. */
-    private void load(CheckpointFacts checkpoint, Change.Listener listener) throws IOException {
-        boolean first = !begun;
-        if (!first) {
-            passGap(checkpoint.id().endOffset(), listener);
-        }
-        ClusterState before = state;
-        state = read(checkpoint);
-        state.keepOrigins(before);
-        position = Math.max(position, checkpoint.id().endOffset());
-        begun = true;
-        complete = true;
-        nextCheckpoint++;
-        base = Optional.of(checkpoint);
-        if (listener != Change.Listener.NONE) {
-            if (!first) {
-                before.differences(state, origin(checkpoint), listener);
-            }
-            listener.restored(origin(checkpoint));
+    /** Takes the state from the next checkpoint, if that ends here or the log leads to it without a gap. */
+    private void restore(Change.Listener listener) throws IOException {
+        CheckpointFacts checkpoint = checkpointFrom(position).orElse(null);
+        if (checkpoint != null && checkpoint.id().endOffset() == position) {
+            replace(read(checkpoint), checkpoint, origin(checkpoint), listener);
+        } else if (checkpoint != null && checkpoint != unfit && leadsTo(checkpoint)
+            && holdsAllUpTo(checkpoint.id().endOffset())) {
+            fillIn(checkpoint, listener);
         }
     }
 
-    private static Origin origin(CheckpointFacts checkpoint) {
+    private boolean holdsAllUpTo(long end) {
+        long reached = position;
+        for (int i = nextPiece; i < pieces.size() && reached < end && pieces.get(i).from() <= reached; i++) {
+            reached = pieces.get(i).to();
+        }
+        return reached >= end;
+    }
+
+    private void fillIn(CheckpointFacts checkpoint, Change.Listener listener) throws IOException {
+        Run first = pieces.get(nextPiece).run();
+        Origin origin = new Origin(position - 1, first.epoch(), first.firstBatch().timestamp(), true);
+        Backfill filling = new Backfill(reader.checkpoint(checkpoint, origin), state, origin);
+        long end = checkpoint.id().endOffset();
+        for (int i = nextPiece; i < pieces.size() && pieces.get(i).from() < end; i++) {
+            LogPieces.Piece piece = pieces.get(i);
+            reader.log(opened(piece, piece.from(), Math.min(end, piece.to())), uncounted, filling);
+        }
+        Optional<ClusterState> start = filling.start();
+        if (start.isPresent()) {
+            backfill = Optional.of(filling);
+            replace(start.get(), checkpoint, origin, listener);
+        } else {
+            unfit = checkpoint;
+        }
+    }
+
+    /** Changes in a gap before the new state are passed on here. */
+    private void replace(ClusterState restored, CheckpointFacts checkpoint, Origin origin, Change.Listener listener) {
+        ClusterState before = state;
+        boolean wasWhole = base.isPresent() || begun && held.startOffset() == 0;
+        state = restored;
+        state.keepOrigins(before);
+        base = Optional.of(checkpoint);
+        begun = true;
+        if (listener != Change.Listener.NONE) {
+            if (wasWhole) {
+                before.differences(state, origin, listener);
+            }
+            listener.restored(origin);
+        }
+    }
+
+    static Origin origin(CheckpointFacts checkpoint) {
         return new Origin(checkpoint.id().endOffset() - 1, checkpoint.id().epoch(), checkpoint.timestamp(), true);
     }
 
-    /** The state in a checkpoint alone, without the log. */
+    /** The state in a checkpoint, without the log. */
     ClusterState read(CheckpointFacts checkpoint) throws IOException {
-        Origin origin = origin(checkpoint);
-        ClusterState loaded = new ClusterState(types, false);
-        apply(Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE), loaded, Optional.of(origin),
-            Change.Listener.NONE);
-        return loaded;
+        return reader.checkpoint(checkpoint, origin(checkpoint));
     }
 
     /** Releases the file that was read last. */
@@ -219,39 +265,5 @@ public final class StateFold implements AutoCloseable {
     public void close() {
         open = null;
         openFor = null;
-    }
-
-    /** Applies records to a state; those of a checkpoint all have the same origin. */
-    private void apply(Batches in, ClusterState to, Optional<Origin> checkpoint, Change.Listener listener) throws IOException {
-        checkpoint.ifPresent(source::batch);
-        while (in.nextBatch()) {
-            if (checkpoint.isEmpty()) {
-                source.batch(Origin.ofBatch(in));
-            }
-            while (in.nextRecord()) {
-                if (in.key() != Batches.NO_KEY && !types.matters(in.key())) {
-                    continue;
-                }
-                boolean counts = checkpoint.isPresent() || in.isControl() || !uncounted.has(in.offset());
-                source.record(checkpoint.isPresent() ? 0 : in.index());
-                if (counts && to.applyKnown(in, source, listener)) {
-                    continue;
-                }
-                values.clear();
-                if (in.decode(decoder, values) != Decoder.Outcome.DECODED) {
-                    unreadable(in, listener);
-                } else if (counts) {
-                    to.apply(in, values, source, listener);
-                }
-            }
-        }
-    }
-
-    private void unreadable(Batches record, Change.Listener listener) {
-        if (listener != Change.Listener.NONE) {
-            Optional<String> type = schemas.typeName(record.key());
-            String shown = type.orElse(record.key() == Batches.NO_KEY ? "record without a type" : "record type " + record.key());
-            listener.changed(ClusterState.unknown(shown, type.isPresent() ? "does not decode" : "not understood", source));
-        }
     }
 }

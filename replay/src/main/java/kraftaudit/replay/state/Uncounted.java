@@ -2,6 +2,7 @@ package kraftaudit.replay.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
@@ -14,7 +15,6 @@ import kraftaudit.replay.copy.Transaction;
 final class Uncounted {
     private final List<EpochRange> parts = new ArrayList<>();
     private final List<EpochRange> ended = new ArrayList<>();
-    private int next;
 
     Uncounted(List<Transaction> transactions, HeldOffsets line) {
         List<EpochRange> gaps = line.gaps();
@@ -32,21 +32,21 @@ final class Uncounted {
         }
     }
 
-    /** Whether the data record at an offset does not count. Offsets have to ascend from call to call. */
+    /** Whether the data record at an offset does not count. */
     boolean has(long offset) {
-        while (next < parts.size() && parts.get(next).endOffset() <= offset) {
-            next++;
+        return !parts.isEmpty() && begin(parts, offset) <= offset;
+    }
+
+    /** The base offset of the first range that ends after an offset. */
+    private static long begin(List<EpochRange> ranges, long offset) {
+        if (ranges.isEmpty() || ranges.get(ranges.size() - 1).endOffset() <= offset) {
+            return Long.MAX_VALUE;
         }
-        return next < parts.size() && parts.get(next).baseOffset() <= offset;
+        return ranges.get(Sorted.first(ranges.size(), i -> ranges.get(i).endOffset() > offset)).baseOffset();
     }
 
     /** How far records are visible at a high watermark: within a transaction, only up to its beginning. */
     long visibleEnd(long highWatermark) {
-        for (EpochRange transaction : ended) {
-            if (transaction.baseOffset() < highWatermark && highWatermark < transaction.endOffset()) {
-                return transaction.baseOffset();
-            }
-        }
-        return highWatermark;
+        return Math.min(highWatermark, begin(ended, highWatermark));
     }
 }

@@ -3,9 +3,13 @@ package kraftaudit.replay.state;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.reader.identity.DirectoryId;
 
-/** A value of an attribute. {@code toString} gives what people read; {@code equals} also tells secrets apart. */
+/**
+ * A value of an attribute. {@code toString} gives what people read; {@code equals} also tells secrets apart. It is written out
+ * because the generated method costs a short run some milliseconds.
+ */
 public sealed interface Value {
     /** No value: the attribute is not there. */
     Value NONE = Missing.NONE;
@@ -33,6 +37,16 @@ public sealed interface Value {
         public String toString() {
             return text;
         }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Text that && text.equals(that.text);
+        }
+
+        @Override
+        public int hashCode() {
+            return text.hashCode();
+        }
     }
 
     /** A whole number. */
@@ -40,6 +54,16 @@ public sealed interface Value {
         @Override
         public String toString() {
             return Long.toString(number);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Number that && number == that.number;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(number);
         }
     }
 
@@ -53,6 +77,16 @@ public sealed interface Value {
         public String toString() {
             return String.join(", ", names);
         }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Names that && names.equals(that.names);
+        }
+
+        @Override
+        public int hashCode() {
+            return names.hashCode();
+        }
     }
 
     /** Ids of log directories. */
@@ -64,6 +98,16 @@ public sealed interface Value {
         @Override
         public String toString() {
             return ids.stream().map(DirectoryId::toString).collect(Collectors.joining(", "));
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Directories that && ids.equals(that.ids);
+        }
+
+        @Override
+        public int hashCode() {
+            return ids.hashCode();
         }
     }
 
@@ -77,6 +121,16 @@ public sealed interface Value {
         @Override
         public String toString() {
             return shown;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Secret that && shown.equals(that.shown) && digest.equals(that.digest);
+        }
+
+        @Override
+        public int hashCode() {
+            return digest.hashCode();
         }
     }
 
@@ -101,6 +155,11 @@ public sealed interface Value {
                 }
             }
             return false;
+        }
+
+        /** All ids. */
+        public IntStream stream() {
+            return Arrays.stream(ids);
         }
 
         /** The id at an index. */

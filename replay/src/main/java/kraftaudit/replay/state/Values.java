@@ -49,7 +49,7 @@ final class Values {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Values that && unset == that.unset && Arrays.equals(names, that.names)
+        return this == other || other instanceof Values that && unset == that.unset && Arrays.equals(names, that.names)
             && Arrays.equals(values, that.values);
     }
 

@@ -6,8 +6,8 @@
  * kraftaudit.replay.state.StateFold} moves along the main branch of a capture, applies record after record, and passes every
  * change to a listener, with the value before and after. So "the state at offset N" and "what changed" are one walk.
  *
- * <p>A record becomes a {@link kraftaudit.replay.state.Patch}, which leads from one immutable set of {@link
- * kraftaudit.replay.state.Values} to another. Millions of partitions share few of these, and {@link
- * kraftaudit.replay.state.KnownRecords} finds the patch of equal records without decoding them again.
+ * <p>{@link kraftaudit.replay.state.EditReader} turns a record into an edit, which leads from one immutable set of values to
+ * another. Partitions are nearly all of a large cluster, so they have a type of their own, {@link
+ * kraftaudit.replay.state.PartitionState}. {@link kraftaudit.replay.state.Backfill} finds the state before the first checkpoint.
  */
 package kraftaudit.replay.state;

@@ -62,9 +62,8 @@ class CheckpointComparisonTest {
             "139 user alice deleted", "139 user bob deleted", "139 config topic payments created"), found);
     }
 
-    /** Partitions of a large cluster would take longer than the rest of an audit: only they are left out. */
     @Test
-    void ofManyPartitionsOnlyTheRestIsCompared() throws IOException {
+    void everyPartitionIsComparedHoweverManyThereAre() throws IOException {
         for (int batches : List.of(1, 51)) {
             NodeDirectory node = new NodeDirectory();
             List<byte[]> log = new ArrayList<>();
@@ -81,8 +80,7 @@ class CheckpointComparisonTest {
                 Checkpoints.fixed(1, 1000, 1000, DataValues.topic("orders", topic)));
             CheckpointComparison found = CheckpointComparison.of(Replayed.nodes(ReplayOptions.NONE, node), Schemas.builtIn(),
                 Replayed.profile()).get(0);
-            assertEquals(batches == 1, found.partitions());
-            assertEquals(batches == 1 ? 1001 : 1, found.count(), "the user, and partitions if they were compared");
+            assertEquals(1000 * batches + 1, found.count(), "the user and the partitions");
             assertTrue(found.differences().stream().anyMatch(change -> change.entity().toString().equals("user alice")));
         }
     }

@@ -67,7 +67,7 @@ class KnownRecordsTest {
         List<String> told = new ArrayList<>();
         try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile())) {
             if (thorough) {
-                fold.state().readThoroughly();
+                fold.readThoroughly();
             }
             fold.advance(Long.MAX_VALUE, change -> told.add(change.toString()));
             fold.state().entities().forEach(entity -> IntStream.range(0, entity.size())
@@ -79,7 +79,7 @@ class KnownRecordsTest {
     /** Only the bytes after partition and topic are compared, so those must have the same place in every version. */
     @Test
     void recordsBeginWithPartitionAndTopic() {
-        for (int key : Partitions.KEYS) {
+        for (int key : List.of(Partitions.CREATE, Partitions.CHANGE)) {
             for (int version = 0; version <= Schemas.builtIn().highestVersion(key).orElseThrow(); version++) {
                 for (RecordSchema layout : Schemas.builtIn().layouts(key, version)) {
                     assertEquals(List.of(RecordSchema.Kind.INT32, RecordSchema.Kind.UUID),

@@ -54,7 +54,7 @@ class StateOracleTest {
     void everyRecordTypeOfKafkaHasARow() {
         RecordTypes rows = new RecordTypes(Replayed.profile().apiKey(), true);
         assertEquals(List.of(), Stream.of(MetadataRecordType.values())
-            .filter(type -> type.id() != RecordTypes.CLEAR_ELR && rows.of(type.id()) == null).toList(), "no row in RecordTypes");
+            .filter(type -> rows.of(type.id()) == null).toList(), "no row in RecordTypes");
     }
 
     /** Compares the state with Kafka's image after every few batches that change it. */

@@ -1,0 +1,134 @@
+package kraftaudit.replay.state;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.reader.batch.Scan;
+import kraftaudit.replay.copy.CheckpointFacts;
+
+/** Compares checkpoints with the state of a fold that passes them. It has to see the fold's changes. */
+public final class CheckpointCheck implements Change.Listener {
+    private static final int KEPT = 1000;
+    /**
+     * Attributes that checkpoints do not hold as state: they come from control records or the profile's record, or later releases
+     * leave them out.
+     */
+    private static final Set<String> NOT_STATE = Set.of("clusterId", "voters", RecordTypes.QUORUM_LEADER, "zkMigrationState");
+    /** Settings of topics that Kafka 4.0 removed: later releases leave them out of their checkpoints. */
+    private static final Set<String> REMOVED_SETTINGS = Set.of("message.format.version", "message.timestamp.difference.max.ms");
+
+    private final StateFold fold;
+    /** The attributes that the log has removed since the state was last taken from a checkpoint. */
+    private final Map<Entity, Set<String>> removed = new HashMap<>();
+    private long restoredAt = -1;
+    private CheckpointFacts last;
+    private List<Change> lastDifferences = List.of();
+
+    /**
+     * One checkpoint against the state.
+     *
+     * @param withLog  the differences that this checkpoint is to blame for
+     * @param withBase the differences in values that come from the checkpoint of another copy: either can be wrong
+     * @param base     the checkpoint that values without a record come from
+     */
+    public record Result(CheckpointComparison withLog, CheckpointComparison withBase, Optional<CheckpointFacts> base) {
+    }
+
+    public CheckpointCheck(StateFold fold) {
+        this.fold = fold;
+    }
+
+    @Override
+    public void changed(Change change) {
+        for (int i = 0; restoredAt >= 0 && i < change.differences().size(); i++) {
+            Difference difference = change.differences().get(i);
+            if (difference.after() == Value.NONE) {
+                removed.computeIfAbsent(change.entity(), entity -> new HashSet<>()).add(difference.attribute());
+            }
+        }
+    }
+
+    @Override
+    public void partitionChanged(PartitionChange change) {
+        // Partitions remember the record that removed a value.
+    }
+
+    @Override
+    public void restored(Origin checkpoint) {
+        restoredAt = checkpoint.offset();
+        removed.clear();
+    }
+
+    /** Empty if the fold is not at the checkpoint's end, or if no record leads up to it. */
+    public Optional<Result> compare(CheckpointFacts checkpoint) throws IOException {
+        CheckpointFacts base = fold.base().orElse(null);
+        boolean justLoaded = restoredAt == checkpoint.id().endOffset() - 1;
+        if (!fold.isComplete() || fold.position() != checkpoint.id().endOffset()
+            || justLoaded || !fold.leadsTo(checkpoint)) {
+            return Optional.empty();
+        }
+        if (last == null || !isCopy(last, checkpoint)) {
+            lastDifferences = StateDifferences.between(fold.state(), fold.read(checkpoint), StateFold.origin(checkpoint));
+            last = checkpoint;
+        }
+        boolean own = base == null || base.copy().equals(checkpoint.copy());
+        return Optional.of(new Result(part(checkpoint, own, true), part(checkpoint, own, false), fold.base()));
+    }
+
+    /** Nodes that are new or far behind download checkpoints. */
+    private static boolean isCopy(CheckpointFacts one, CheckpointFacts other) {
+        Scan first = one.scan().orElseThrow();
+        Scan second = other.scan().orElseThrow();
+        return one.id().equals(other.id()) && first.length() == second.length()
+            && first.fingerprints().equals(second.fingerprints());
+    }
+
+    private CheckpointComparison part(CheckpointFacts checkpoint, boolean own, boolean blamed) {
+        List<Change> differences = new ArrayList<>();
+        Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+        int count = 0;
+        for (Change change : lastDifferences) {
+            List<Difference> left = change.differences().stream().filter(CheckpointCheck::counts)
+                .filter(difference -> (own || isLogged(change.entity(), difference.attribute())) == blamed).toList();
+            if (change.entity().kind() != Kind.FEATURE && !left.isEmpty()) {
+                count++;
+                if (counts.merge(change.entity().kind(), 1, Integer::sum) <= KEPT) {
+                    differences.add(new Change(change.entity(), change.action(), left, change.at(), change.baseOffset()));
+                }
+            }
+        }
+        return new CheckpointComparison(checkpoint, true, differences, count);
+    }
+
+    /** Whether the log decides this value without the help of a checkpoint. */
+    private boolean isLogged(Entity other, String attribute) {
+        Entity entity = fold.state().same(other);
+        if (entity instanceof PartitionEntity partition) {
+            int slot = PartitionState.slot(attribute);
+            boolean counted = slot == PartitionState.LEADER_EPOCH || slot == PartitionState.PARTITION_EPOCH;
+            return counted ? isNew(partition.topic()) : partition.originOfSlot(slot).offset() > restoredAt;
+        }
+        if (entity == null && !other.kind().hasLooseAttributes()) {
+            return removed.containsKey(other.topic());
+        }
+        return removed.getOrDefault(other, Set.of()).contains(attribute)
+            || entity != null && entity.origin(attribute).filter(at -> at.offset() > restoredAt).isPresent()
+            || other.resource().filter(ConfigResource::isTopic).flatMap(of -> fold.state().topic(of.name())).filter(this::isNew)
+            .isPresent();
+    }
+
+    private boolean isNew(Entity topic) {
+        return topic.size() > 0 && topic.origin(0).offset() > restoredAt;
+    }
+
+    private static boolean counts(Difference difference) {
+        return !NOT_STATE.contains(difference.attribute())
+            && (difference.after().isGiven() || !REMOVED_SETTINGS.contains(difference.attribute()));
+    }
+}

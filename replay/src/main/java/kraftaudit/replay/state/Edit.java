@@ -1,0 +1,19 @@
+package kraftaudit.replay.state;
+
+/** What a record says about anything but a partition. */
+record Edit(Target target, RecordTypes.Effect effect, Patch patch) {
+    /** Gets what the records of a log or a checkpoint say. */
+    interface Sink {
+        void edit(Edit edit, Source source);
+
+        /** The edit is valid only during the call. */
+        void edit(PartitionEdit edit, Source source);
+
+        /** @param known whether the type is known, so that the record is damaged or of a later version */
+        void unreadable(String type, boolean known, Source source);
+
+        /** A batch has ended, and no transaction is open. */
+        default void decided() {
+        }
+    }
+}

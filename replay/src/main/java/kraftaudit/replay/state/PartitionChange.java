@@ -1,0 +1,137 @@
+package kraftaudit.replay.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What one record did to one partition.
+ *
+ * @param partition  the partition in the fold's state, which moves on; {@link #asChange} gives a value to keep
+ * @param at         the record
+ * @param baseOffset of the record's batch
+ */
+public record PartitionChange(Entity partition, PartitionState before, PartitionState after, Origin at, long baseOffset) {
+    /** Slots in the order of the fields of Kafka's records. */
+    private static final int[] CREATED = {PartitionState.REPLICAS, PartitionState.ISR, PartitionState.REMOVING,
+        PartitionState.ADDING, PartitionState.LEADER, PartitionState.RECOVERY, PartitionState.LEADER_EPOCH,
+        PartitionState.PARTITION_EPOCH, PartitionState.DIRECTORIES, PartitionState.ELR, PartitionState.LAST_KNOWN_ELR};
+    private static final int[] CHANGED = {PartitionState.ISR, PartitionState.LEADER, PartitionState.LEADER_EPOCH,
+        PartitionState.REPLICAS, PartitionState.REMOVING, PartitionState.ADDING, PartitionState.RECOVERY,
+        PartitionState.DIRECTORIES, PartitionState.ELR, PartitionState.LAST_KNOWN_ELR, PartitionState.PARTITION_EPOCH};
+    private static final int[] DELETED = IntStream.range(0, PartitionState.SLOTS).toArray();
+
+    /** How a record chose a leader. */
+    public enum Election {
+        /** The leader stays, or the partition loses it. */
+        NONE,
+        /** Nothing shows that the leader can lack committed messages. */
+        CLEAN,
+        /** The last leader returned after a crash. Kafka calls that unclean, but no replica had more. */
+        LAST_LEADER,
+        /** A replica that was out of sync. */
+        OUT_OF_SYNC,
+        /** One of the two before; the records that would tell are missing. */
+        UNCLEAN;
+
+        /** Whether Kafka counts it as an unclean election. */
+        public boolean isUnclean() {
+            return this != NONE && this != CLEAN;
+        }
+    }
+
+    /** What a record did to a reassignment. */
+    public enum Reassignment {
+        NONE, BEGUN, DONE, CANCELLED,
+        /** Done or cancelled; the record that began it is missing. */
+        ENDED
+    }
+
+    /** The typed form of a change of a partition. */
+    public static PartitionChange of(Change change) {
+        PartitionState after = change.action() == Action.DELETED ? PartitionState.ABSENT : change.entity().partitionState();
+        Value[] before = after.copyOfSlots();
+        for (Difference difference : change.differences()) {
+            int slot = PartitionState.slot(difference.attribute());
+            if (slot < PartitionState.SLOTS) {
+                before[slot] = difference.before();
+            }
+        }
+        return new PartitionChange(change.entity(), change.action() == Action.CREATED ? PartitionState.ABSENT
+            : new PartitionState(before, after.others()), after, change.at(), change.baseOffset());
+    }
+
+    /** Kafka marks an unclean leader as recovering, but not if the leader before it was still recovering. */
+    public Election election() {
+        if (before.get(PartitionState.LEADER) == after.get(PartitionState.LEADER)) {
+            return Election.NONE;
+        }
+        int leader = after.leader();
+        if (leader < 0 || leader == before.leader() || !before.exists()) {
+            return Election.NONE;
+        }
+        boolean marked = after.isRecovering() && !before.isRecovering();
+        // The record that completes a reassignment can add a replica to the ISR and make it the leader.
+        boolean outside = !at.checkpoint() && before.isrCount() >= 0 && !before.isr().has(leader)
+            && before.get(PartitionState.ELR) != Value.UNKNOWN && !before.eligible().has(leader)
+            && (before.leader() == PartitionState.NO_LEADER || !changes(PartitionState.REPLICAS));
+        if (!marked && !outside) {
+            return Election.CLEAN;
+        }
+        if (at.checkpoint() || before.leader() < 0 && before.get(PartitionState.LAST_KNOWN_ELR) == Value.UNKNOWN) {
+            return Election.UNCLEAN;
+        }
+        return before.leader() < 0 && before.lastKnownEligible().count() == 1 && before.lastKnownEligible().has(leader)
+            ? Election.LAST_LEADER : Election.OUT_OF_SYNC;
+    }
+
+    /** A reassignment is done if the replicas to add have stayed and those to remove have gone. */
+    public Reassignment reassignment() {
+        if (!before.exists() || !after.exists() || !changes(PartitionState.ADDING) && !changes(PartitionState.REMOVING)) {
+            return Reassignment.NONE;
+        }
+        if (after.isMoving()) {
+            return Reassignment.BEGUN;
+        }
+        if (!before.isMoving() || after.replicaCount() < 0) {
+            return Reassignment.ENDED;
+        }
+        return before.adding().stream().allMatch(after.replicas()::has)
+            && before.removing().stream().noneMatch(after.replicas()::has) ? Reassignment.DONE : Reassignment.CANCELLED;
+    }
+
+    /** Whether the record assigns other replicas, or the same ones in another order. */
+    public boolean changesReplicas() {
+        return changes(PartitionState.REPLICAS);
+    }
+
+    /** Whether the broker left the ISR or ceased to lead; where the values before are unknown, whether it can have. */
+    public boolean drops(int broker) {
+        boolean replica = after.replicaCount() < 0 || after.replicas().has(broker);
+        return changes(PartitionState.ISR) && !after.isr().has(broker)
+                && (before.isrCount() < 0 ? replica : before.isr().has(broker))
+            || changes(PartitionState.LEADER) && after.leader() != broker
+                && (before.leader() == PartitionState.NOT_KNOWN ? replica : before.leader() == broker);
+    }
+
+    private boolean changes(int slot) {
+        return before.get(slot) != after.get(slot) && !before.get(slot).equals(after.get(slot));
+    }
+
+    /** The same attribute by attribute, immutable; empty if no value changed. */
+    public Optional<Change> asChange() {
+        Action action = !before.exists() ? Action.CREATED : after.exists() ? Action.CHANGED : Action.DELETED;
+        List<Difference> differences = new ArrayList<>(4);
+        for (int slot : action == Action.CREATED ? CREATED : action == Action.CHANGED ? CHANGED : DELETED) {
+            if (changes(slot)) {
+                differences.add(new Difference(PartitionState.NAMES[slot], before.get(slot), after.get(slot)));
+            }
+        }
+        if (before.others() != after.others()) {
+            differences.addAll(StateDifferences.of(before.others(), after.others()));
+        }
+        return differences.isEmpty() ? Optional.empty()
+            : Optional.of(new Change(partition.frozen(), action, differences, at, baseOffset));
+    }
+}

@@ -1,0 +1,124 @@
+package kraftaudit.replay.state;
+
+import java.util.Arrays;
+
+/** A partition. A cluster can have millions of these, so they are small. */
+final class PartitionEntity extends Entity {
+    private final NamedEntity topic;
+    private final int number;
+    private PartitionState state;
+    /** The record that set all values that {@link #later} has no record for. */
+    private final Origin first;
+    /** By slot, and last for the fields without one; null until a value changes. */
+    private Origin[] later;
+
+    PartitionEntity(NamedEntity topic, int number, PartitionState state, Origin first) {
+        this.topic = topic;
+        this.number = number;
+        this.state = state;
+        this.first = first;
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.PARTITION;
+    }
+
+    @Override
+    public String name() {
+        return topic.name() + "-" + number;
+    }
+
+    @Override
+    public Entity topic() {
+        return topic;
+    }
+
+    @Override
+    public int partition() {
+        return number;
+    }
+
+    @Override
+    public PartitionState partitionState() {
+        return state;
+    }
+
+    @Override
+    public Value value(String attribute) {
+        return state.get(attribute);
+    }
+
+    @Override
+    Target target() {
+        return topic.target();
+    }
+
+    @Override
+    Values values() {
+        return state.values();
+    }
+
+    @Override
+    Origin originAt(int index) {
+        return originOfSlot(PartitionState.slot(attribute(index)));
+    }
+
+    /** Also for a value that was removed. */
+    Origin originOfSlot(int slot) {
+        return later == null || later[slot] == null ? first : later[slot];
+    }
+
+    @Override
+    Entity frozen() {
+        PartitionEntity copy = new PartitionEntity(topic.frozen(), number, state, first);
+        copy.later = later == null ? null : Arrays.copyOf(later, later.length);
+        return copy;
+    }
+
+    /** Takes the values that differ between two states, with the record that set them. */
+    void move(PartitionState before, PartitionState after, Origin origin) {
+        PartitionState result = before == state || !after.exists() ? after : state;
+        for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
+            if (before.get(slot) != after.get(slot)) {
+                result = result == after ? after : result.with(slot, after.get(slot));
+                setBy(slot, origin);
+            }
+        }
+        if (before.others() != after.others()) {
+            result = new PartitionState(result.copyOfSlots(), after.others());
+            setBy(PartitionState.SLOTS, origin);
+        }
+        state = result;
+    }
+
+    /** Replaces the values and keeps their origins. */
+    void reset(PartitionState values) {
+        state = values;
+    }
+
+    private void setBy(int slot, Origin origin) {
+        if (later == null) {
+            later = new Origin[PartitionState.SLOTS + 1];
+        }
+        later[slot] = origin;
+    }
+
+    /** Its values, with those that were set below an offset unknown. */
+    PartitionState since(long offset) {
+        Value[] slots = state.copyOfSlots();
+        for (int slot = 0; slot < slots.length; slot++) {
+            slots[slot] = originOfSlot(slot).offset() < offset ? Value.UNKNOWN : slots[slot];
+        }
+        return new PartitionState(slots, state.others());
+    }
+
+    /** Takes over the origins of values that were the same in an earlier state of this partition. */
+    void keepOrigins(PartitionEntity earlier) {
+        for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
+            if (state.get(slot).isGiven() && state.get(slot).equals(earlier.state.get(slot))) {
+                setBy(slot, earlier.originOfSlot(slot));
+            }
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package kraftaudit.replay.state;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Applies edits to a state, and passes on what they change. */
+final class StateEditor implements Edit.Sink {
+    private final ClusterState state;
+    private final Change.Listener listener;
+    private final Consumer<Unreplayable> faults;
+    private final Patch removal = new Patch(true);
+
+    StateEditor(ClusterState state, Change.Listener listener, Consumer<Unreplayable> faults) {
+        this.state = state;
+        this.listener = listener;
+        this.faults = faults;
+    }
+
+    @Override
+    public void decided() {
+        listener.decided();
+    }
+
+    @Override
+    public void unreadable(String type, boolean known, Source source) {
+        if (known) {
+            faults.accept(new Unreplayable(source.origin(), Unreplayable.Reason.UNDECODABLE, type));
+        }
+        listener.changed(new Change(new NamedEntity(Target.named(Kind.UNKNOWN, type), Values.NONE), Action.CHANGED,
+            List.of(new Difference("record", Value.NONE, new Value.Text(known ? "does not decode" : "not understood"))),
+            source.origin(), source.baseOffset()));
+    }
+
+    private void missing(Unreplayable.Reason reason, Object subject, Source source) {
+        if (!state.isPartial()) {
+            faults.accept(new Unreplayable(source.origin(), reason, subject.toString()));
+        }
+    }
+
+    // ---- partitions ----
+
+    @Override
+    public void edit(PartitionEdit edit, Source source) {
+        NamedEntity topic = state.findTopic(edit.topic());
+        PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.partition());
+        if (partition == null) {
+            add(topic, edit, source);
+            return;
+        }
+        PartitionState before = state.certain(partition);
+        if (state.doubtedBelow() > 0) {
+            // The epochs are counted record by record, and nobody knows how many records are missing.
+            partition.reset(partition.partitionState()
+                .with(PartitionState.PARTITION_EPOCH, before.get(PartitionState.PARTITION_EPOCH))
+                .with(PartitionState.LEADER_EPOCH, before.get(PartitionState.LEADER_EPOCH)));
+        }
+        move(partition, before, edit.on(before), source);
+    }
+
+    private void add(NamedEntity known, PartitionEdit edit, Source source) {
+        if (known == null) {
+            missing(Unreplayable.Reason.UNKNOWN_TOPIC, edit.topic(), source);
+        } else if (!edit.creates()) {
+            missing(Unreplayable.Reason.UNKNOWN_PARTITION, known.name() + "-" + edit.partition(), source);
+        }
+        NamedEntity topic = known != null ? known : state.add(Target.byId(Kind.TOPIC, edit.topic()), Values.UNKNOWN);
+        PartitionState before = edit.creates() ? PartitionState.ABSENT : PartitionState.UNKNOWN;
+        Origin origin = source.origin();
+        PartitionEntity partition = new PartitionEntity(topic, edit.partition(), edit.on(before), origin);
+        topic.partitions().put(edit.partition(), partition);
+        if (listener != Change.Listener.NONE) {
+            listener.partitionChanged(new PartitionChange(partition, before, partition.partitionState(), origin,
+                source.baseOffset()));
+        }
+    }
+
+    private void move(PartitionEntity partition, PartitionState before, PartitionState after, Source source) {
+        Origin origin = source.origin();
+        partition.move(before, after, origin);
+        if (listener != Change.Listener.NONE) {
+            listener.partitionChanged(new PartitionChange(partition, before, after, origin, source.baseOffset()));
+        }
+    }
+
+    private void clearElr(String name, Source source) {
+        boolean unknown = !name.isEmpty() && state.topic(name).isEmpty();
+        for (NamedEntity topic : state.topics()) {
+            if (name.isEmpty() || topic.name().equals(name)) {
+                topic.partitions().all().forEach(partition -> clearElr(partition, source));
+            } else if (unknown && !topic.isNamed()) {
+                topic.partitions().all().forEach(partition -> partition.reset(partition.partitionState()
+                    .with(PartitionState.ELR, Value.UNKNOWN).with(PartitionState.LAST_KNOWN_ELR, Value.UNKNOWN)
+                    .with(PartitionState.PARTITION_EPOCH, Value.UNKNOWN)));
+            }
+        }
+    }
+
+    private void clearElr(PartitionEntity partition, Source source) {
+        PartitionState before = state.certain(partition);
+        if (before.eligible().count() + before.lastKnownEligible().count() > 0) {
+            move(partition, before, Partitions.clearElr(before), source);
+        } else {
+            partition.move(before, Partitions.clearElr(before), source.origin());
+        }
+    }
+
+    // ---- all else ----
+
+    @Override
+    public void edit(Edit edit, Source source) {
+        if (edit.effect() == RecordTypes.Effect.CLEARS_ELR) {
+            clearElr(edit.target().name(), source);
+            return;
+        }
+        NamedEntity entity = state.find(edit.target());
+        if (entity == null) {
+            entity = state.add(edit.target(), source.isCheckpoint() ? Values.NONE : before(edit, source));
+        }
+        if (edit.effect() == RecordTypes.Effect.REMOVES) {
+            remove(entity, source);
+        } else {
+            apply(entity, edit.patch(), source);
+        }
+    }
+
+    /** What is known of an entity that the state does not have. */
+    private Values before(Edit edit, Source source) {
+        Target target = edit.target();
+        if (!target.isNamed()) {
+            missing(target.kind() == Kind.ACL ? Unreplayable.Reason.UNKNOWN_ACL : Unreplayable.Reason.UNKNOWN_TOPIC, target.key(),
+                source);
+            return Values.UNKNOWN;
+        }
+        if (target.kind() == Kind.TOPIC && state.doubtedBelow() > 0) {
+            // Names are unique: another topic of this name was deleted in the gap.
+            state.topic(target.name()).ifPresent(namesake -> remove((NamedEntity) namesake, source));
+        }
+        if (target.kind() == Kind.BROKER && edit.effect() == RecordTypes.Effect.PATCHES) {
+            missing(Unreplayable.Reason.UNKNOWN_BROKER, target.name(), source);
+        }
+        boolean fresh = target.kind() == Kind.TOPIC || target.kind() == Kind.ACL;
+        return state.isPartial() && !fresh || state.lacksTopicNames() && isOrphan(target) ? Values.UNKNOWN : Values.NONE;
+    }
+
+    /** Whether these are the settings of a topic whose name is unknown. */
+    private boolean isOrphan(Target target) {
+        return target.facts() instanceof ConfigResource resource && resource.isTopic() && state.topic(resource.name()).isEmpty();
+    }
+
+    private void apply(NamedEntity entity, Patch patch, Source source) {
+        Origin origin = source.origin();
+        if (state.doubtedBelow() > 0) {
+            // Nobody knows what the values were just before this record.
+            patch.names().stream().filter(name -> (entity.value(name).isGiven() || entity.kind().hasLooseAttributes())
+                && state.certain(entity, name) == Value.UNKNOWN).forEach(name -> entity.set(name, Value.UNKNOWN, origin));
+        }
+        Patch.Step step = entity.apply(patch, origin);
+        if (step.after().isEmpty()) {
+            state.forget(entity.target());
+        }
+        if (listener == Change.Listener.NONE) {
+            return;
+        }
+        List<Difference> differences = step.differences();
+        if (differences.isEmpty() && patch == removal && !step.before().isEmpty() && !entity.kind().hasLooseAttributes()) {
+            // The removal of something unknown is still a change.
+            differences = List.of(new Difference(entity.kind() == Kind.TOPIC ? "topicId" : "id",
+                new Value.Text(entity.target().key().toString()), Value.NONE));
+        }
+        if (!differences.isEmpty()) {
+            listener.changed(new Change(entity.frozen(), action(entity.kind(), step), differences, origin, source.baseOffset()));
+        }
+    }
+
+    private static Action action(Kind kind, Patch.Step step) {
+        if (!kind.hasLooseAttributes()) {
+            return step.before().isEmpty() ? Action.CREATED : step.after().isEmpty() ? Action.DELETED : Action.CHANGED;
+        }
+        boolean before = false;
+        boolean after = false;
+        for (Difference difference : step.differences()) {
+            before |= difference.before() != Value.NONE;
+            after |= difference.after().isGiven();
+        }
+        return !after ? Action.DELETED : before ? Action.CHANGED : Action.CREATED;
+    }
+
+    private void remove(NamedEntity entity, Source source) {
+        apply(entity, removal, source);
+        if (entity.kind() != Kind.TOPIC) {
+            return;
+        }
+        for (PartitionEntity partition : entity.partitions().all()) {
+            entity.partitions().remove(partition.partition());
+            move(partition, partition.partitionState(), PartitionState.ABSENT, source);
+        }
+        if (entity.isNamed()) {
+            state.config(ConfigResource.topic(entity.name()).toString()).ifPresent(config -> remove((NamedEntity) config,
+                source));
+        } else {
+            // Any of them may have been the settings of this topic.
+            state.all(Kind.CONFIG).stream().filter(config -> config.values().unset == Value.UNKNOWN).map(Entity::target)
+                .filter(this::isOrphan).toList().forEach(state::forget);
+        }
+    }
+}
