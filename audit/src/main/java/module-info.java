@@ -8,6 +8,7 @@ module kraftaudit.audit {
 
     exports kraftaudit;
     exports kraftaudit.audit;
+    exports kraftaudit.audit.analysis;
     exports kraftaudit.audit.answers;
     exports kraftaudit.audit.changes;
     exports kraftaudit.audit.cli;

@@ -3,6 +3,8 @@ module kraftaudit.replay {
     requires transitive kraftaudit.reader;
 
     exports kraftaudit.replay;
+    exports kraftaudit.replay.cluster;
     exports kraftaudit.replay.copy;
+    exports kraftaudit.replay.health;
     exports kraftaudit.replay.state;
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.record.Profile;
@@ -24,8 +25,9 @@ public final class Audit {
     public static AuditReport audit(List<Rule> rules, CaptureInput whole) {
         List<ClusterReport> reports = whole.clusters().stream().map(cluster -> {
             ClusterInput input = new ClusterInput(cluster, whole);
-            return new ClusterReport(cluster, rules.stream().filter(r -> !r.onCapture())
-                .map(r -> new RuleOutcome(r, onCluster(r, input))).toList(), PartitionLeaders.UNKNOWN);
+            List<RuleOutcome> outcomes = rules.stream().filter(r -> !r.onCapture())
+                .map(r -> new RuleOutcome(r, onCluster(r, input))).toList();
+            return new ClusterReport(cluster, outcomes, findingsOf(outcomes), PartitionLeaders.UNKNOWN, input.analysis());
         }).toList();
         List<RuleOutcome> shared = rules.stream().filter(Rule::onCapture).map(r -> new RuleOutcome(r, onCapture(r, whole)))
             .toList();
@@ -55,6 +57,8 @@ public final class Audit {
         Verdict verdict = new Verdict(rule, profile.tentative() && rule.needs().contains(Need.PROFILE));
         try {
             check.accept(verdict);
+        } catch (CancellationException cancelled) {
+            throw cancelled;
         } catch (RuntimeException | StackOverflowError e) {
             StackTraceElement[] trace = e.getStackTrace();
             return new Outcome.Undecided("rule " + rule.id() + " itself failed: " + e

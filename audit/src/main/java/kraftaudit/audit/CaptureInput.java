@@ -1,6 +1,7 @@
 package kraftaudit.audit;
 
 import java.util.List;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
@@ -14,14 +15,29 @@ import kraftaudit.replay.CaptureHistory;
  * @param profile  says which record key and level KIP-1262 uses
  * @param schemas  record types that can be decoded, apart from those of the profile
  * @param files    the state of the files before and after they were read
+ * @param analyses one for each cluster
  */
-public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files) {
+public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files,
+    List<Analysis> analyses) {
     public CaptureInput {
         clusters = List.copyOf(clusters);
+        analyses = List.copyOf(analyses);
+    }
+
+    /** With analyses that do not report their progress. */
+    public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files) {
+        this(capture, clusters, profile, schemas, files, clusters.stream().map(cluster -> new Analysis(cluster, schemas, profile))
+            .toList());
     }
 
     /** For histories without a check whether their files have changed. */
     public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile) {
         this(capture, clusters, profile, Schemas.builtIn(), new Witnessed(List.of(), List.of(), List.of()));
+    }
+
+    /** The history of a cluster's metadata. */
+    public Analysis analysis(CaptureHistory cluster) {
+        return analyses.stream().filter(analysis -> analysis.cluster() == cluster).findFirst()
+            .orElseGet(() -> new Analysis(cluster, schemas, profile));
     }
 }

@@ -2,6 +2,7 @@ package kraftaudit.audit;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -26,6 +27,11 @@ public record ClusterInput(CaptureHistory cluster, CaptureInput whole, List<Own>
     public ClusterInput(CaptureHistory cluster, CaptureInput whole) {
         this(cluster, whole, cluster.branches().stream().map(branch -> new Own(branch, branch.forkOffset().orElse(-1))).toList(),
             cluster.main().map(branch -> Registrations.of(cluster, branch)));
+    }
+
+    /** The history of the cluster's metadata. */
+    public Analysis analysis() {
+        return whole.analysis(cluster);
     }
 
     /** All checkpoints and bootstrap files, copy by copy. */

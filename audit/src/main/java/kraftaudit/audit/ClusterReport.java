@@ -3,7 +3,9 @@ package kraftaudit.audit;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.PartitionLeaders;
+import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -12,12 +14,18 @@ import kraftaudit.replay.CaptureHistory;
  * @param outcomes one for each rule about clusters, in the order of the catalogue
  * @param findings of these outcomes, root cause first
  * @param leaders  whether partitions had leaders
+ * @param analysis the history of its metadata
  */
 public record ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, List<Finding> findings,
-    PartitionLeaders leaders) {
+    PartitionLeaders leaders, Analysis analysis) {
     public ClusterReport {
         outcomes = List.copyOf(outcomes);
         findings = List.copyOf(findings);
+    }
+
+    /** With an analysis under the built-in profile. */
+    public ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, List<Finding> findings, PartitionLeaders leaders) {
+        this(cluster, outcomes, findings, leaders, new Analysis(cluster, Schemas.builtIn(), Profiles.builtIn().get(0)));
     }
 
     /** Collects the findings of the outcomes. */

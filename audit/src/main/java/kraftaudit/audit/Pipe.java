@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.NothingFound;
@@ -13,6 +14,7 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 
@@ -58,6 +60,10 @@ public final class Pipe {
 
         /** Called with the number of further bytes that were read. */
         void read(long bytes);
+
+        /** Called later, while the history of a cluster is examined: first with 0, last with 100. */
+        default void examined(int percent) {
+        }
     }
 
     /** Finds, reads and replays. */
@@ -100,7 +106,8 @@ public final class Pipe {
         }
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
-        return new CaptureInput(capture, Replay.replay(scans, settings.profile(), settings.options()), settings.profile(),
-            settings.schemas(), files);
+        List<CaptureHistory> clusters = Replay.replay(scans, settings.profile(), settings.options());
+        return new CaptureInput(capture, clusters, settings.profile(), settings.schemas(), files, clusters.stream()
+            .map(cluster -> new Analysis(cluster, settings.schemas(), settings.profile(), progress::examined)).toList());
     }
 }

@@ -44,6 +44,16 @@ final class ProgressLine implements Pipe.Progress, AutoCloseable {
         }
     }
 
+    /** This comes after the line for reading was closed, and erases itself at the end. */
+    @Override
+    public synchronized void examined(int percent) {
+        if (percent == 100) {
+            close();
+        } else if (nanoTime.getAsLong() - begun >= SECOND) {
+            line("examining the history " + percent + "%");
+        }
+    }
+
     /** Shows how many captures are done. */
     synchronized void captures(int finished, int all) {
         long time = nanoTime.getAsLong();

@@ -3,6 +3,8 @@ package kraftaudit.audit.rules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.audit.ClusterInput;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
@@ -19,6 +22,7 @@ import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.CheckpointComparison;
 
 /** C11: compares every checkpoint with the log or, if the log is not enough, with the same checkpoint of other copies. */
@@ -35,12 +39,12 @@ final class CheckpointStates {
             if (!comparison.isEqual()) {
                 wrong.computeIfAbsent(comparison.checkpoint().copy(), copy -> new ArrayList<>()).add(comparison);
             }
-            if (!comparison.isEqual() || comparison.partitions()) {
-                decided.add(comparison.checkpoint());
-            }
+            decided.add(comparison.checkpoint());
         }
+        Set<String> disputed = withBase(input, verdict, wrong.keySet());
         Optional<CheckpointFacts> right = comparisons.stream().map(CheckpointComparison::checkpoint)
-            .filter(checkpoint -> !wrong.containsKey(checkpoint.copy())).reduce((first, last) -> last);
+            .filter(checkpoint -> !wrong.containsKey(checkpoint.copy()) && !disputed.contains(checkpoint.copy()))
+            .max(Comparator.comparing(CheckpointFacts::id));
         wrong.forEach((copy, of) -> report(verdict, copy, of, right));
         withEachOther(input, verdict, decided);
         verdict.otherwise("no log leads up to a checkpoint, and no two copies have one with the same end offset and epoch");
@@ -50,7 +54,7 @@ final class CheckpointStates {
 
     private static List<CheckpointComparison> withLog(ClusterInput input, Verdict verdict) {
         try {
-            return CheckpointComparison.of(input.cluster(), input.whole().schemas(), input.profile());
+            return input.analysis().orThrow().checkpoints().stream().map(CheckpointCheck.Result::withLog).toList();
         } catch (IOException unreadable) {
             verdict.undecided("whether checkpoints hold the state that the log gives, as a file could not be read again");
             return List.of();
@@ -75,6 +79,39 @@ final class CheckpointStates {
     }
 
     // ---- with each other ----
+
+    /**
+     * Values that no record sets come from the oldest checkpoint. If the checkpoint of another copy differs, either can be wrong.
+     *
+     * @param wrong copies that the log has shown to be wrong, which explains such a difference
+     * @return the copies that disagree
+     */
+    private static Set<String> withBase(ClusterInput input, Verdict verdict, Set<String> wrong) {
+        Map<String, CheckpointCheck.Result> differing = new TreeMap<>();
+        for (CheckpointCheck.Result result : input.analysis().checkpoints()) {
+            String copy = result.withBase().checkpoint().copy();
+            if (!result.withBase().isEqual() && !wrong.contains(copy) && !wrong.contains(result.base().orElseThrow().copy())) {
+                differing.put(copy, result);
+            }
+        }
+        Map<String, List<String>> alike = new LinkedHashMap<>();
+        differing.forEach((copy, result) -> alike.computeIfAbsent(CheckpointWords.againstBase(result), words -> new ArrayList<>())
+            .add(copy));
+        Set<String> disputed = new HashSet<>(differing.keySet());
+        alike.forEach((words, copies) -> {
+            CheckpointCheck.Result first = differing.get(copies.get(0));
+            CheckpointFacts checkpoint = first.withBase().checkpoint();
+            String base = first.base().orElseThrow().copy();
+            disputed.add(base);
+            verdict.broken(CheckpointWords.isLackOfSettings(first.withBase()) ? Severity.NOTE : Severity.VIOLATION,
+                Where.file("", checkpoint.file()).inEpoch(checkpoint.id().epoch()), "checkpoint " + checkpoint.id(),
+                "one state of offset " + (checkpoint.id().endOffset() - 1), "the state of " + base + " differs from "
+                + English.and(copies)
+                    + ", and one side is wrong: " + copies.get(0) + " " + words
+                    + "; no copy has the log that would show which is right");
+        });
+        return disputed;
+    }
 
     /** @param decided checkpoints that the log has decided about; if one of two is wrong, the other is not to blame */
     private static void withEachOther(ClusterInput input, Verdict verdict, Set<CheckpointFacts> decided) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.CheckpointComparison;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Kind;
@@ -37,10 +38,19 @@ public final class CheckpointWords {
 
     /** Such as {@code has lost users alice, bob}. */
     static String of(CheckpointComparison comparison) {
+        return against("the log", "has lost ", comparison);
+    }
+
+    /** How a checkpoint differs from the one of another copy that the state began with. */
+    static String againstBase(CheckpointCheck.Result result) {
+        return against(result.base().orElseThrow().copy(), "lacks ", result.withBase());
+    }
+
+    private static String against(String other, String lacks, CheckpointComparison comparison) {
         List<String> parts = new ArrayList<>();
-        part("has lost ", comparison, Action.DELETED, "", parts);
-        part("has ", comparison, Action.CREATED, " that the log does not have", parts);
-        part("has other values than the log for ", comparison, Action.CHANGED, "", parts);
+        part(lacks, comparison, Action.DELETED, "", parts);
+        part("has ", comparison, Action.CREATED, " that " + other + " does not have", parts);
+        part("has other values than " + other + " for ", comparison, Action.CHANGED, "", parts);
         return String.join(", and ", parts)
             + (comparison.count() > comparison.differences().size() ? " (" + comparison.count() + " differences in all)" : "");
     }

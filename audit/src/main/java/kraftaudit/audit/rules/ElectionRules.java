@@ -21,12 +21,12 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.health.QuorumHealth;
 
 /** E09 to E11: statistics of elections. */
 final class ElectionRules {
-    /** This many leaders within an hour deserve a note. A rolling restart of five controllers causes at most five. */
-    static final int CHURN = 6;
-    private static final long HOUR_MS = 3_600_000;
+    static final int CHURN = QuorumHealth.STORM;
+    private static final long HOUR_MS = QuorumHealth.STORM_MS;
     /** This many elections without a leader deserve a note. Because of random timeouts, most succeed within three attempts. */
     private static final int FAR_AHEAD = 10;
     /** By default, a controller writes a NoOpRecord every half second, and an election takes seconds. */

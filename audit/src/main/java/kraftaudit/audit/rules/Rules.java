@@ -32,7 +32,7 @@ public final class Rules {
     public static AuditReport check(CaptureInput capture) {
         AuditReport report = Audit.audit(ALL, capture);
         List<ClusterReport> clusters = report.clusters().stream().map(cluster -> new ClusterReport(cluster.cluster(),
-            cluster.outcomes(), cluster.findings(), LeaderlessTimes.of(capture, cluster.cluster()))).toList();
+            cluster.outcomes(), cluster.findings(), LeaderlessTimes.of(capture, cluster.cluster()), cluster.analysis())).toList();
         return new AuditReport(report.capture(), report.profile(), clusters, report.shared(), report.files(), report.findings());
     }
 

@@ -19,8 +19,6 @@ import kraftaudit.reader.identity.DirectoryId;
  * </ul>
  */
 final class Backfill implements Edit.Sink {
-    private static final String FENCED = "fenced";
-    private static final String SHUTDOWN = "inControlledShutdown";
     private static final int CLEARED = 1 << PartitionState.ELR | 1 << PartitionState.LAST_KNOWN_ELR
         | 1 << PartitionState.PARTITION_EPOCH;
 
@@ -130,15 +128,15 @@ final class Backfill implements Edit.Sink {
 
     private void broker(int id, Edit edit, Source source) {
         boolean patches = edit.effect() == RecordTypes.Effect.PATCHES;
-        Value fenced = edit.patch().get(FENCED);
+        Value fenced = edit.patch().get(Brokers.FENCED);
         Patch before = new Patch(false);
-        if (patches && fenced == RecordTypes.FALSE) {
+        if (patches && fenced == Brokers.FALSE) {
             unfenced = id;
             nextElection = source.offset() + 1;
-            before.set(FENCED, RecordTypes.TRUE);
-        } else if (patches && (edit.patch().get(SHUTDOWN) != null
+            before.set(Brokers.FENCED, Brokers.TRUE);
+        } else if (patches && (edit.patch().get(Brokers.IN_CONTROLLED_SHUTDOWN) != null
             || fenced != null && lastPartitionChange == source.offset() - 1 && lastPartitionChange >= source.baseOffset())) {
-            before.set(FENCED, RecordTypes.FALSE).set(SHUTDOWN, Value.NONE);
+            before.set(Brokers.FENCED, Brokers.FALSE).set(Brokers.IN_CONTROLLED_SHUTDOWN, Value.NONE);
         } else if (patches && fenced == null) {
             return;
         }
@@ -152,7 +150,7 @@ final class Backfill implements Edit.Sink {
         }
         brokers.forEach((id, before) -> state.find(Target.of(Kind.BROKER, id)).apply(before, origin));
         for (NamedEntity topic : state.topics()) {
-            if (topic.isNamed() && topic.values().unset == Value.UNKNOWN) {
+            if (topic.isNamed() && topic.isIncomplete()) {
                 state.add(Target.of(Kind.CONFIG, ConfigResource.topic(topic.name())), Values.UNKNOWN);
             }
             if (cleared.contains("") || cleared.contains(topic.name())) {

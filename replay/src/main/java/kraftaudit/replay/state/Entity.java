@@ -22,6 +22,11 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
         return target().isNamed();
     }
 
+    /** Whether it can have more attributes, or a topic more partitions, than the capture shows. */
+    public boolean isIncomplete() {
+        return values().unset == Value.UNKNOWN;
+    }
+
     /** The id of a topic, of a partition's topic, or of an ACL. */
     public Optional<DirectoryId> id() {
         return target().key() instanceof DirectoryId id ? Optional.of(id) : Optional.empty();

@@ -1,5 +1,7 @@
 package kraftaudit.replay.state;
 
+import static kraftaudit.replay.state.Brokers.FALSE;
+import static kraftaudit.replay.state.Brokers.TRUE;
 import static kraftaudit.replay.state.Codes.code;
 
 import java.math.BigDecimal;
@@ -47,9 +49,6 @@ final class RecordTypes {
             return new Edit(subject.of(in), effect, patch);
         }
     }
-
-    static final Value TRUE = new Value.Text("true");
-    static final Value FALSE = new Value.Text("false");
 
     private static final List<RecordType> ROWS = List.of(
         sets(0, byNumber(Kind.BROKER, "brokerId"), RecordTypes::broker),

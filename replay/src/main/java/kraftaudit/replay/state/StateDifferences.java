@@ -50,7 +50,7 @@ final class StateDifferences {
             }
         }
         // A topic that is known only by its later removal can have more partitions than the state lists.
-        if (old != null && common < old.partitionCount() && (now == null || now.values().unset == Value.NONE)) {
+        if (old != null && common < old.partitionCount() && (now == null || !now.isIncomplete())) {
             old.partitions().all().stream().filter(gone -> now == null || now.partitions().get(gone.partition()) == null)
                 .forEach(gone -> compare(gone, null));
         }

@@ -199,7 +199,7 @@ final class StateEditor implements Edit.Sink {
                 source));
         } else {
             // Any of them may have been the settings of this topic.
-            state.all(Kind.CONFIG).stream().filter(config -> config.values().unset == Value.UNKNOWN).map(Entity::target)
+            state.all(Kind.CONFIG).stream().filter(Entity::isIncomplete).map(Entity::target)
                 .filter(this::isOrphan).toList().forEach(state::forget);
         }
     }

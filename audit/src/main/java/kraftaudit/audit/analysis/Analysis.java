@@ -1,0 +1,196 @@
+package kraftaudit.audit.analysis;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.record.Profile;
+import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.ClusterWalk;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.cluster.Observer;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Health;
+import kraftaudit.replay.health.HealthObserver;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Incidents;
+import kraftaudit.replay.health.QuorumHealth;
+import kraftaudit.replay.state.CheckpointCheck;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.StateFold;
+import kraftaudit.replay.state.Unreplayable;
+
+/** The history of one cluster's metadata. The log is walked once, at the first question. Thread-safe. */
+public final class Analysis {
+    private final CaptureHistory cluster;
+    private final Schemas schemas;
+    private final Profile profile;
+    private final IntConsumer progress;
+    private Walked walked;
+
+    private record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
+        List<Incident> incidents,
+        List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable, Optional<IOException> failure) {
+    }
+
+    /** @param progress gets the percentage of the log that was walked; it may throw to end the work */
+    public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress) {
+        this.cluster = cluster;
+        this.schemas = schemas;
+        this.profile = profile;
+        this.progress = progress;
+    }
+
+    public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile) {
+        this(cluster, schemas, profile, percent -> { });
+    }
+
+    public CaptureHistory cluster() {
+        return cluster;
+    }
+
+    /** What the other answers cover. */
+    public Coverage coverage() {
+        return walked().coverage();
+    }
+
+    /** Brokers and partitions along the main branch. */
+    public Health health() {
+        return walked().health();
+    }
+
+    /** The incidents, worst first, and then the routine in the order of the log. */
+    public List<Incident> incidents() {
+        return walked().incidents();
+    }
+
+    /** The incidents without the routine. */
+    public List<Incident> unplanned() {
+        return incidents().subList(0, Sorted.first(incidents().size(), i -> incidents().get(i).planned()));
+    }
+
+    /** What people changed on the main branch. */
+    public Journal journal() {
+        return walked().journal();
+    }
+
+    /** Every checkpoint of every copy that records lead up to, against the state there. Those of one copy are in their order. */
+    public List<CheckpointCheck.Result> checkpoints() {
+        return walked().checkpoints();
+    }
+
+    /** Records of a branch that Kafka cannot replay: the first of the log, and the first after each checkpoint. */
+    public List<Unreplayable> unreplayable(Branch branch) {
+        return walked().unreplayable().getOrDefault(branch, List.of());
+    }
+
+    /** The state at the end of the main branch; empty if there is none, or it could not be read. */
+    public Optional<ClusterState> end() {
+        return walked().end();
+    }
+
+    /** The last record of the main branch, or the checkpoint that is ahead of it. */
+    public Origin last() {
+        return walked().last();
+    }
+
+    /**
+     * For callers that cannot show the {@link #coverage}.
+     *
+     * @throws IOException if a file could not be read again
+     */
+    public Analysis orThrow() throws IOException {
+        if (walked().failure().isPresent()) {
+            throw walked().failure().get();
+        }
+        return this;
+    }
+
+    private synchronized Walked walked() {
+        if (walked == null) {
+            try {
+                walked = cluster.main().isEmpty() ? nothing(Coverage.Reason.NO_LOG, Optional.empty())
+                    : walk(cluster.main().get());
+            } catch (IOException gone) {
+                walked = nothing(Coverage.Reason.UNREADABLE, Optional.of(gone));
+            } finally {
+                progress.accept(100);
+            }
+        }
+        return walked;
+    }
+
+    private static Walked nothing(Coverage.Reason why, Optional<IOException> failure) {
+        return new Walked(Optional.empty(), new Origin(-1, -1, -1, false), Coverage.none(why), Health.NONE, new Journal(0),
+            List.of(), List.of(), Map.of(), failure);
+    }
+
+    private Walked walk(Branch main) throws IOException {
+        HealthObserver observer = new HealthObserver(broker -> OptionalInt.empty());
+        Journal journal = new Journal(0);
+        List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
+        ClusterWalk.Result result = walk(main, List.of(observer, journal), checkpoints);
+        Health health = observer.finish(result.end());
+        List<Coverage.Hole> holes = new ArrayList<>(health.holes());
+        Map<Branch, List<Unreplayable>> unreplayable = new HashMap<>(Map.of(main, result.unreplayable()));
+        Map<Branch, Journal> forks = new LinkedHashMap<>();
+        for (Branch other : cluster.branches().subList(1, cluster.branches().size())) {
+            long fork = other.forkOffset().orElseThrow();
+            Journal own = new Journal(fork);
+            unreplayable.put(other, walk(other, List.of(own), checkpoints).unreplayable());
+            if (!other.held().isEmpty() && !other.apart()) {
+                forks.put(other, own);
+            }
+            if (other.provenHeldEnd() > fork) {
+                holes.add(new Coverage.Hole(Coverage.Reason.OTHER_QUORUM, fork, other.held().endOffset(),
+                    other.held().endOffset() - fork));
+            }
+        }
+        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks);
+        return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
+            Incidents.of(cluster, health, quorum, journal.changes(), result.last()), List.copyOf(checkpoints), unreplayable,
+            Optional.empty());
+    }
+
+    /** @param checkpoints those that were compared on other branches; it gets those of this one */
+    private ClusterWalk.Result walk(Branch branch, List<Observer> observers, List<CheckpointCheck.Result> checkpoints)
+        throws IOException {
+        Set<CheckpointFacts> compared = Collections.newSetFromMap(new IdentityHashMap<>());
+        checkpoints.forEach(result -> compared.add(result.withLog().checkpoint()));
+        long start = branch.held().startOffset();
+        double length = Math.max(1, branch.held().endOffset() - start);
+        progress.accept(0);
+        try (StateFold fold = new StateFold(cluster, branch, schemas, profile)) {
+            ClusterWalk.Result result = ClusterWalk.along(cluster, branch, fold, observers, checkpoint ->
+                !compared.contains(checkpoint),
+                offset -> progress.accept((int) Math.min(99, 100 * ((offset - start) / length))));
+            checkpoints.addAll(result.checkpoints());
+            return result;
+        }
+    }
+
+    /** The same history and profile give the same answers. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Analysis that && cluster.equals(that.cluster) && profile.equals(that.profile);
+    }
+
+    @Override
+    public int hashCode() {
+        return cluster.hashCode();
+    }
+}

@@ -1,0 +1,72 @@
+package kraftaudit.replay.cluster;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+
+/** Keeps the changes that people make, the starts of controllers, and when decisions were written. */
+public final class Journal implements Observer {
+    private static final Set<Kind> KEPT = EnumSet.of(Kind.TOPIC, Kind.CONFIG, Kind.ACL, Kind.QUOTA, Kind.USER, Kind.TOKEN,
+        Kind.FEATURE, Kind.CONTROLLER);
+
+    private final long from;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Origin> times = new ArrayList<>();
+    private long count;
+
+    /** @param from the first offset that counts */
+    public Journal(long from) {
+        this.from = from;
+    }
+
+    @Override
+    public void decided(Decision decision, ClusterState state) {
+        if (decision.first().offset() >= from) {
+            keep(decision.changes());
+            count += decision.partitions().size();
+            times.add(decision.first());
+            if (decision.last() != decision.first()) {
+                times.add(decision.last());
+            }
+        }
+    }
+
+    @Override
+    public void restored(Origin at, ClusterState state, List<Change> acrossGap) {
+        if (at.offset() >= from) {
+            keep(acrossGap);
+        }
+    }
+
+    private void keep(List<Change> some) {
+        for (Change change : some) {
+            Kind kind = change.entity().kind();
+            if (KEPT.contains(kind)) {
+                changes.add(change);
+            }
+            // Every leader writes these; nobody misses them if they are lost.
+            count += kind == Kind.CONTROLLER || kind == Kind.CLUSTER && !change.has("voters") ? 0 : 1;
+        }
+    }
+
+    /** Changes of topics, settings, ACLs, quotas, users, tokens, features and controllers, in the order of the log. */
+    public List<Change> changes() {
+        return Collections.unmodifiableList(changes);
+    }
+
+    /** The first and the last record of each decision. */
+    public List<Origin> times() {
+        return Collections.unmodifiableList(times);
+    }
+
+    /** How many changes there were, those of brokers, partitions and voters included. */
+    public long count() {
+        return count;
+    }
+}

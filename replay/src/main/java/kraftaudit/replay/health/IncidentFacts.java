@@ -1,0 +1,99 @@
+package kraftaudit.replay.health;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.state.Action;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+
+/** Works out what is known about a group of episodes: its reach, its commit status, and what came before it. */
+final class IncidentFacts {
+    /** At most this many of the changes before an incident are kept: the last ones. */
+    private static final int BEFORE = 200;
+
+    private final CaptureHistory history;
+    private final List<Change> changes;
+    private final Origin end;
+    private final Map<Integer, TreeMap<Long, Episode>> downs = new HashMap<>();
+
+    IncidentFacts(CaptureHistory history, Health health, List<Change> changes, Origin end) {
+        this.history = history;
+        this.changes = changes;
+        this.end = end;
+        for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
+            downs.computeIfAbsent(down.node(), broker -> new TreeMap<>()).put(down.from().offset(), down);
+        }
+    }
+
+    /** The episode in which a broker is down at an offset. */
+    Optional<Episode> downAt(int broker, long offset) {
+        return Optional.ofNullable(downs.get(broker)).map(own -> own.floorEntry(offset)).map(Map.Entry::getValue)
+            .filter(down -> down.lasts() || down.until(end).offset() > offset);
+    }
+
+    Incident incident(Incident.Type type, EpisodeGroup group) {
+        List<Episode> episodes = new ArrayList<>(group.episodes());
+        episodes.sort(Incidents.BY_START);
+        Origin until = episodes.get(0).until(end);
+        Set<Entity> leaderless = new HashSet<>();
+        for (Episode episode : episodes) {
+            until = episode.until(end).offset() > until.offset() ? episode.until(end) : until;
+            if (episode.type() == Episode.Type.OFFLINE) {
+                leaderless.add(episode.partition().orElseThrow());
+            }
+        }
+        List<Episode> below = Episode.only(Episode.Type.BELOW_MIN_ISR, episodes);
+        below.removeIf(episode -> leaderless.contains(episode.partition().orElseThrow()));
+        Origin from = episodes.get(0).from();
+        Origin last = episodes.get(episodes.size() - 1).from();
+        List<Integer> alreadyDown = type.isRoutine() ? List.of() : group.replicas().stream()
+            .filter(broker -> downAt(broker, from.offset() - 1).isPresent() && !group.any(episode ->
+            episode.trigger().node() == broker)).sorted().toList();
+        return new Incident(type, episodes, until, group.lasts(),
+            last.checkpoint() ? Status.PROVEN : history.status(last.offset(), last.epoch()),
+            Reach.of(Episode.only(Episode.Type.OFFLINE, episodes), end), Reach.of(below, end),
+            Reach.of(Episode.only(Episode.Type.UNCLEAN_ELECTION, episodes), end), alreadyDown,
+            type.isRoutine() ? List.of() : before(episodes));
+    }
+
+    private List<Change> before(List<Episode> episodes) {
+        Origin from = episodes.get(0).from();
+        Set<String> topics = new HashSet<>();
+        episodes.forEach(episode -> episode.partition().ifPresent(partition -> topics.add(partition.topic().name())));
+        List<Change> found = new ArrayList<>();
+        int next = Sorted.first(changes.size(), i -> changes.get(i).at().offset() > from.offset());
+        for (int i = next - 1; i >= Math.max(0, next - BEFORE) && from.timestamp() - changes.get(i).at()
+            .timestamp() <= Thresholds.TOGETHER; i--) {
+            Change change = changes.get(i);
+            Kind kind = change.entity().kind();
+            if (kind == Kind.TOPIC) {
+                // The settings that came or went with a topic are part of that change.
+                found.removeIf(later -> later.baseOffset() == change.baseOffset() && later.entity().kind() == Kind.CONFIG);
+            } else if (kind == Kind.FEATURE && change.action() == Action.CREATED && change.entity().name()
+                .equals(LogState.METADATA_VERSION)) {
+                // The cluster was founded here.
+                found.removeIf(later -> later.baseOffset() == change.baseOffset());
+                break;
+            }
+            if (kind != Kind.CONTROLLER && !change.at().checkpoint()) {
+                found.add(change);
+            }
+        }
+        found.sort(Comparator.comparing(change -> change.entity().resource().filter(of -> !of.isTopic()
+            || topics.contains(of.name())).isEmpty()));
+        return found;
+    }
+}

@@ -1,0 +1,249 @@
+package kraftaudit.replay.health;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Origin;
+
+/** Joins episodes into incidents and routine, and ranks them. */
+public final class Incidents {
+    /** In the order of the log. */
+    static final Comparator<Episode> BY_START = (one, other) -> Long.compare(one.from().offset(), other.from().offset());
+
+    /** A possible loss of data, then partitions times the time offline, then the same below min ISR. */
+    private static final Comparator<Incident> WORST_FIRST = Comparator.comparing((Incident incident) ->
+        incident.type() != Incident.Type.SPLIT)
+        .thenComparing(incident -> !incident.mayLoseData()).thenComparing(incident -> incident.offline().isEmpty())
+        .thenComparingLong(incident -> -incident.offline().milliseconds())
+        .thenComparing(incident -> incident.belowMinIsr().isEmpty())
+        .thenComparingLong(incident -> -incident.belowMinIsr().milliseconds())
+        .thenComparing(Incident::type).thenComparing(incident -> !incident.lasts()).thenComparingLong(incident ->
+        -incident.milliseconds());
+
+    private final Origin end;
+    private final IncidentFacts facts;
+    private final List<Incident> found = new ArrayList<>();
+    /** Trouble of brokers and partitions. */
+    private final List<EpisodeGroup> troubles = new ArrayList<>();
+    /** Everything else, by what it will be. */
+    private final Map<Incident.Type, List<EpisodeGroup>> others = new EnumMap<>(Incident.Type.class);
+
+    private Incidents(Origin end, IncidentFacts facts) {
+        this.end = end;
+        this.facts = facts;
+    }
+
+    /**
+     * The incidents, worst first, and then the routine in the order of the log.
+     *
+     * @param quorum  see {@link QuorumHealth}
+     * @param changes see {@link Journal#changes}
+     * @param end     the end of the log
+     */
+    public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes,
+        Origin end) {
+        Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end));
+        incidents.brokersAndPartitions(health);
+        quorum.forEach(incidents::ofQuorum);
+        return incidents.ranked();
+    }
+
+    private void brokersAndPartitions(Health health) {
+        Map<Cause, EpisodeGroup> byTrigger = new IdentityHashMap<>();
+        List<EpisodeGroup> downs = new ArrayList<>();
+        for (Episode episode : health.episodes()) {
+            if (episode.type() == Episode.Type.BROKER_DOWN) {
+                downs.add(new EpisodeGroup(end).add(episode));
+                byTrigger.put(episode.trigger(), downs.get(downs.size() - 1));
+            }
+        }
+        for (Episode episode : health.episodes()) {
+            if (episode.type() == Episode.Type.REASSIGNMENT) {
+                put(isStuck(episode) ? Incident.Type.STUCK_REASSIGNMENT : Incident.Type.REASSIGNMENT, episode);
+            } else if (episode.type() == Episode.Type.OUT_OF_SYNC && episode.trigger().type() != Cause.Type.DIRECTORY_FAILED) {
+                put(episode.milliseconds(end) > Thresholds.GRACE ? Incident.Type.REPLICAS_OUT_OF_SYNC : Incident.Type.CATCH_UP,
+                    episode);
+            } else if (episode.type() != Episode.Type.BROKER_DOWN) {
+                byTrigger.computeIfAbsent(episode.trigger(), trigger -> newTrouble()).add(episode);
+            }
+        }
+        Set<EpisodeGroup> inShutdown = new HashSet<>();
+        for (List<EpisodeGroup> members : Routine.fullShutdowns(health.brokers(), downs, end)) {
+            fullShutdown(members);
+            inShutdown.addAll(members);
+        }
+        downs.removeIf(inShutdown::contains);
+        restarts(downs);
+    }
+
+    private boolean isStuck(Episode move) {
+        return move.lasts() && (move.milliseconds(end) > Thresholds.LONG_MOVE || facts.downAt(move.node(), end.offset())
+            .filter(down -> down.began().type() == Cause.Type.FENCED || down.milliseconds(end) > Thresholds.GRACE
+                || down.from().offset() < move.from().offset()).isPresent());
+    }
+
+    private EpisodeGroup newTrouble() {
+        troubles.add(new EpisodeGroup(end));
+        return troubles.get(troubles.size() - 1);
+    }
+
+    private List<EpisodeGroup> groups(Incident.Type type) {
+        return others.computeIfAbsent(type, key -> new ArrayList<>());
+    }
+
+    private void put(Incident.Type type, Episode episode) {
+        groups(type).add(new EpisodeGroup(end).add(episode));
+    }
+
+    private void fullShutdown(List<EpisodeGroup> members) {
+        Predicate<Episode> excused = Routine.excusedBy(members, end);
+        EpisodeGroup shutdown = new EpisodeGroup(end);
+        EpisodeGroup rest = new EpisodeGroup(end);
+        members.forEach(member -> member.episodes().forEach(episode -> (excused.test(episode) ? shutdown : rest).add(episode)));
+        if (shutdown.down() != null) {
+            groups(Incident.Type.FULL_SHUTDOWN).add(shutdown);
+        } else {
+            rest.addAll(shutdown);
+        }
+        if (!rest.episodes().isEmpty()) {
+            troubles.add(rest);
+        }
+    }
+
+    /** A harmless restart is part of an incident if the partitions of that incident lacked this broker too. */
+    private void restarts(List<EpisodeGroup> downs) {
+        List<EpisodeGroup> harmless = new ArrayList<>();
+        downs.forEach(group -> (Routine.isHarmless(group, end) ? harmless : troubles).add(group));
+        Set<Episode> involved = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (EpisodeGroup trouble : troubles) {
+            for (int broker : trouble.replicas()) {
+                facts.downAt(broker, trouble.episodes().get(0).from().offset())
+                    .filter(down -> trouble.from() - down.began().time() <= Thresholds.TOGETHER).ifPresent(involved::add);
+            }
+        }
+        for (EpisodeGroup group : harmless) {
+            Episode down = group.down();
+            Incident.Type type = down.wasEndedBy(Cause.Type.UNREGISTERED) ? Incident.Type.BROKER_REMOVED
+                : down.began().type() == Cause.Type.REGISTERED ? Incident.Type.BROKER_ADDED : Incident.Type.RESTART;
+            (involved.contains(down) ? troubles : groups(type)).add(group);
+        }
+    }
+
+    private void ofQuorum(Episode episode) {
+        Incident.Type type = switch (episode.type()) {
+            case CONTROLLER_RESTART -> Incident.Type.RESTART;
+            case VOTER_DOWN, VOTER_ENDS_EARLY -> Incident.Type.VOTERS_BEHIND;
+            case NO_QUORUM_LEADER -> Incident.Type.NO_QUORUM_LEADER;
+            case ELECTION_STORM -> Incident.Type.ELECTION_STORM;
+            case LOST_CHANGES -> Incident.Type.LOST_CHANGES;
+            case SPLIT -> Incident.Type.SPLIT;
+            case UPGRADE -> Incident.Type.UPGRADE;
+            default -> throw new IllegalArgumentException("not an episode of the quorum: " + episode.type());
+        };
+        // Controllers are stopped too when the whole cluster is.
+        List<EpisodeGroup> shutdowns = groups(Incident.Type.FULL_SHUTDOWN);
+        int last = Sorted.first(shutdowns.size(), i -> shutdowns.get(i).down().from().offset() > episode.from().offset()) - 1;
+        if (last >= 0 && (type == Incident.Type.RESTART || type == Incident.Type.NO_QUORUM_LEADER
+            || type == Incident.Type.VOTERS_BEHIND)
+            && episode.from().offset() <= shutdowns.get(last).down().until(end).offset()) {
+            shutdowns.get(last).add(episode);
+        } else {
+            put(type, episode);
+        }
+    }
+
+    private List<Incident> ranked() {
+        for (EpisodeGroup group : joined()) {
+            found.add(facts.incident(typeOf(group), group));
+        }
+        others.forEach((type, groups) -> {
+            for (EpisodeGroup group : switch (type) {
+                case FULL_SHUTDOWN, SPLIT, LOST_CHANGES, ELECTION_STORM, UPGRADE -> groups;
+                case VOTERS_BEHIND, CATCH_UP -> EpisodeGroup.series(groups, Long.MAX_VALUE);
+                default -> EpisodeGroup.series(groups, Thresholds.SERIES);
+            }) {
+                boolean rolling = type == Incident.Type.RESTART
+                    && group.any(episode -> episode.partition().isEmpty() && episode.node() != group.episodes().get(0).node());
+                found.add(facts.incident(rolling ? Incident.Type.ROLLING_RESTART : type, group));
+            }
+        });
+        found.sort(Comparator.comparingLong(incident -> incident.from().offset()));
+        return Stream.concat(found.stream().filter(incident -> !incident.planned()).sorted(WORST_FIRST),
+            found.stream().filter(Incident::planned)).toList();
+    }
+
+    /**
+     * Trouble joins the incident that is under way, or the last one of the same broker if that broker keeps failing or falling
+     * behind.
+     */
+    private List<EpisodeGroup> joined() {
+        List<EpisodeGroup> incidents = new ArrayList<>();
+        Map<Integer, EpisodeGroup> lastOfBroker = new HashMap<>();
+        EpisodeGroup last = null;
+        Set<EpisodeGroup> flaps = flaps();
+        for (EpisodeGroup group : EpisodeGroup.byTime(troubles)) {
+            int broker = group.episodes().get(0).trigger().node();
+            EpisodeGroup same = lastOfBroker.get(broker);
+            boolean repeats = flaps.contains(group) || group.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
+            if (same != null && repeats && group.from() - same.latestStart() <= Thresholds.SERIES) {
+                last = same;
+                last.addAll(group);
+            } else if (last != null && group.from() <= last.until() + Thresholds.SECOND
+                && group.from() - last.latestStart() <= Thresholds.TOGETHER) {
+                last.addAll(group);
+            } else {
+                last = group;
+                incidents.add(group);
+            }
+            lastOfBroker.put(broker, last);
+        }
+        return incidents;
+    }
+
+    /** The failures that are part of a series of one broker. */
+    private Set<EpisodeGroup> flaps() {
+        Set<EpisodeGroup> flaps = new HashSet<>();
+        Map<Integer, List<EpisodeGroup>> series = new HashMap<>();
+        for (EpisodeGroup group : EpisodeGroup.byTime(troubles)) {
+            if (group.down() != null && group.down().isFailure()) {
+                List<EpisodeGroup> own = series.computeIfAbsent(group.down().node(), broker -> new ArrayList<>());
+                if (!own.isEmpty() && group.from() - own.get(own.size() - 1).from() > Thresholds.SERIES) {
+                    own.clear();
+                }
+                own.add(group);
+                if (own.size() >= Thresholds.FLAPS) {
+                    flaps.addAll(own.subList(own.size() - Thresholds.FLAPS, own.size()));
+                }
+            }
+        }
+        return flaps;
+    }
+
+    private static Incident.Type typeOf(EpisodeGroup group) {
+        Map<Integer, Integer> failures = new HashMap<>();
+        if (group.has(Episode.Type.UNCLEAN_ELECTION)) {
+            return Incident.Type.UNCLEAN_ELECTION;
+        } else if (group.any(episode -> episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)) {
+            return Incident.Type.LOG_DIRECTORY_FAILED;
+        } else if (group.any(episode -> episode.isFailure() && failures.merge(episode.node(), 1,
+            Integer::sum) >= Thresholds.FLAPS)) {
+            return Incident.Type.BROKER_FLAPPING;
+        } else if (group.has(Episode.Type.OFFLINE)) {
+            return Incident.Type.PARTITIONS_OFFLINE;
+        }
+        return group.has(Episode.Type.BELOW_MIN_ISR) ? Incident.Type.BELOW_MIN_ISR : Incident.Type.BROKERS_DOWN;
+    }
+}

@@ -1,0 +1,99 @@
+package kraftaudit.replay.health;
+
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.IntFunction;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.ConfigResource;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.PartitionState;
+import kraftaudit.replay.state.Value;
+
+/**
+ * Finds the {@code min.insync.replicas} that a leader applies: the topic's, the leader's own dynamic one, the default of all
+ * brokers, the leader's {@code server.properties}, and otherwise 1. Kafka caps it at the number of replicas.
+ */
+final class MinIsr {
+    static final String NAME = "min.insync.replicas";
+    static final int UNKNOWN = 0;
+    private static final int NOT_SET = -1;
+
+    private final IntFunction<OptionalInt> ofFile;
+    private final Map<Entity, Integer> ofTopics = new IdentityHashMap<>();
+    private final Map<Integer, Integer> ofLeaders = new HashMap<>();
+    private boolean assumed;
+    private long changedAt = -1;
+
+    /** @param ofFile the value in a broker's server.properties */
+    MinIsr(IntFunction<OptionalInt> ofFile) {
+        this.ofFile = ofFile;
+    }
+
+    /** Call it when the setting may have changed anywhere. */
+    void forget() {
+        ofTopics.clear();
+        ofLeaders.clear();
+    }
+
+    void forget(Entity topic) {
+        ofTopics.remove(topic);
+    }
+
+    /** The offset of the last record that changed the setting anywhere. */
+    long changedAt() {
+        return changedAt;
+    }
+
+    void changed(Origin at) {
+        changedAt = at.offset();
+    }
+
+    boolean wasAssumed() {
+        return assumed;
+    }
+
+    /** The setting, not capped; or {@link #UNKNOWN}. */
+    int of(ClusterState state, Entity topic, PartitionState partition) {
+        Integer own = ofTopics.get(topic);
+        if (own == null) {
+            own = topic.isNamed() ? number(state.setting(ConfigResource.topic(topic.name()), NAME)) : UNKNOWN;
+            ofTopics.put(topic, own);
+        }
+        if (own != NOT_SET) {
+            return own;
+        }
+        if (partition.leader() >= 0) {
+            return ofLeader(state, partition.leader());
+        }
+        // One of the ISR leads.
+        int common = UNKNOWN;
+        for (int i = 0; i < partition.isrCount(); i++) {
+            int one = ofLeader(state, partition.isr().get(i));
+            common = i == 0 || one == common ? one : UNKNOWN;
+        }
+        return common;
+    }
+
+    private int ofLeader(ClusterState state, int leader) {
+        Integer known = ofLeaders.get(leader);
+        if (known == null) {
+            int found = number(state.setting(ConfigResource.broker(leader), NAME));
+            found = found != NOT_SET ? found : number(state.setting(ConfigResource.ALL_BROKERS, NAME));
+            known = found != NOT_SET ? found : ofFile.apply(leader).orElse(NOT_SET);
+            ofLeaders.put(leader, known);
+        }
+        assumed |= known == NOT_SET;
+        return known == NOT_SET ? 1 : known;
+    }
+
+    private static int number(Value value) {
+        if (value == Value.NONE) {
+            return NOT_SET;
+        }
+        return value instanceof Value.Text text && text.text().trim().matches("\\+?[0-9]{1,9}")
+            ? Math.max(1, Integer.parseInt(text.text().trim())) : UNKNOWN;
+    }
+}

@@ -1,0 +1,210 @@
+package kraftaudit.replay.health;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.reader.batch.Run;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.RecordAt;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogPieces;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.state.Action;
+import kraftaudit.replay.state.Brokers;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
+
+/** Finds the episodes of the quorum and its controllers. */
+public final class QuorumHealth {
+    /** This many leaders within {@link #STORM_MS} are a storm. A rolling restart of five controllers causes at most five. */
+    public static final int STORM = 6;
+    public static final long STORM_MS = 60 * Thresholds.MINUTE;
+    private static final int NO_OP = 20;
+
+    private final CaptureHistory history;
+    private final Branch main;
+    private final List<LogPieces.Piece> log;
+    private final List<Event.LeaderChange> leaders;
+    private final List<Episode> episodes = new ArrayList<>();
+
+    private QuorumHealth(CaptureHistory history) {
+        this.history = history;
+        this.main = history.main().orElseThrow();
+        this.log = LogPieces.of(history, main);
+        this.leaders = main.state().events().only(Event.LeaderChange.class).toList();
+    }
+
+    /**
+     * @param changes  of the main branch, see {@link Journal#changes}
+     * @param branches what each other branch changed after its fork
+     */
+    public static List<Episode> of(CaptureHistory history, Health health, List<Change> changes, Map<Branch, Journal> branches) {
+        QuorumHealth quorum = new QuorumHealth(history);
+        if (!quorum.log.isEmpty()) {
+            quorum.silences();
+            quorum.storms();
+            branches.forEach(quorum::branch);
+            changes.forEach(quorum::change);
+            quorum.voters(health);
+        }
+        return quorum.episodes;
+    }
+
+    private void add(Episode.Type type, long amount, Cause began, Cause ended) {
+        episodes.add(Episode.ofNode(type, began.node(), amount, began, Optional.ofNullable(ended)));
+    }
+
+    /** -1 if the log begins within the epoch. */
+    private int leaderOf(int epoch) {
+        int index = Sorted.first(leaders.size(), i -> leaders.get(i).at().epoch() >= epoch);
+        return index < leaders.size() && leaders.get(index).at().epoch() == epoch ? leaders.get(index).leaderId() : -1;
+    }
+
+    private Cause cause(Cause.Type type, RecordAt at) {
+        return new Cause(type, leaderOf(at.epoch()), new Origin(at.offset(), at.epoch(), at.timestamp(), false));
+    }
+
+    private static Origin last(Run run) {
+        return new Origin(run.endOffset() - 1, run.epoch(), run.lastTimestamp(), false);
+    }
+
+    /** A pause means something only if leaders write NoOps much more often than that. */
+    private void silences() {
+        long batches = 0;
+        long busy = 0;
+        boolean noOps = false;
+        for (LogPieces.Piece piece : log) {
+            noOps |= piece.scan().recordCounts().containsKey(NO_OP);
+            batches += piece.run().batches();
+            busy += piece.run().lastTimestamp() - piece.run().firstBatch().timestamp() - piece.run().silenceMs();
+        }
+        long least = Math.max(Thresholds.NO_LEADER, 5 * (busy / batches));
+        for (int i = 1; noOps && i < log.size(); i++) {
+            Run before = log.get(i - 1).run();
+            Run run = log.get(i).run();
+            if (run.baseOffset() == before.endOffset() && run.epoch() != before.epoch() && run.stepAfter(before) >= least) {
+                add(Episode.Type.NO_QUORUM_LEADER, 0, new Cause(Cause.Type.LAST_RECORD, leaderOf(before.epoch()), last(before)),
+                    cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
+            }
+        }
+    }
+
+    private void storms() {
+        int first = -1;
+        int last = -1;
+        for (int i = STORM - 1; i < leaders.size(); i++) {
+            long from = leaders.get(i - STORM + 1).at().timestamp();
+            long apart = leaders.get(i).at().timestamp() - from;
+            if (from > 0 && apart >= 0 && apart <= STORM_MS) {
+                if (i - STORM + 1 > last) {
+                    storm(first, last);
+                    first = i - STORM + 1;
+                }
+                last = i;
+            }
+        }
+        storm(first, last);
+    }
+
+    private void storm(int first, int last) {
+        if (first >= 0) {
+            add(Episode.Type.ELECTION_STORM, last - first + 1, cause(Cause.Type.QUORUM_LEADER, leaders.get(first).at()),
+                cause(Cause.Type.QUORUM_LEADER, leaders.get(last).at()));
+        }
+    }
+
+    private void branch(Branch branch, Journal journal) {
+        long fork = branch.forkOffset().orElseThrow();
+        Run end = LogPieces.of(history, branch).stream().reduce((one, next) -> next).orElseThrow().run();
+        Origin first = journal.times().isEmpty() ? last(end) : journal.times().get(0);
+        Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(first.epoch()), first);
+        if (history.conflict() && branch.provenEnd() > fork) {
+            add(Episode.Type.SPLIT, journal.count(), began, null);
+        } else if (journal.count() > 0 && history.status(first.offset(), first.epoch()) == Status.LOST) {
+            add(Episode.Type.LOST_CHANGES, journal.count(), began, leaders.stream().filter(next ->
+                next.at().epoch() > first.epoch())
+                .findFirst().map(next -> cause(Cause.Type.QUORUM_LEADER, next.at())).orElse(began));
+        }
+    }
+
+    private void change(Change change) {
+        Entity entity = change.entity();
+        if (change.action() != Action.CHANGED || change.at().checkpoint()) {
+            return;
+        }
+        if (entity.kind() == Kind.CONTROLLER && change.has(Brokers.INCARNATION)) {
+            Cause registered = new Cause(Cause.Type.REGISTERED, entity.nodeId(), change.at());
+            add(Episode.Type.CONTROLLER_RESTART, 0, registered, registered);
+        } else if (entity.kind() == Kind.FEATURE && entity.name().equals(LogState.METADATA_VERSION)
+            && entity.value("level") instanceof Value.Number level) {
+            Cause raised = new Cause(Cause.Type.CREATED, -1, change.at());
+            add(Episode.Type.UPGRADE, level.number(), raised, raised);
+        }
+    }
+
+    // ---- voters whose copies end early ----
+
+    private void voters(Health health) {
+        Run end = log.get(log.size() - 1).run();
+        Optional<VoterSet> voters = main.spans().isEmpty() ? Optional.empty() : main.spans().get(main.spans().size() - 1)
+            .voters();
+        for (int voter : voters.map(set -> List.copyOf(set.ids())).orElse(List.of())) {
+            history.copies().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter))
+                && lastRun(copy).isPresent())
+                .max(Comparator.comparingLong(copy -> lastRun(copy).orElseThrow().lastTimestamp()))
+                .ifPresent(copy -> voter(voter, copy, end, health));
+        }
+    }
+
+    private static Optional<Run> lastRun(CopyHistory copy) {
+        return copy.scan().segments().stream().flatMap(segment -> segment.regions().stream())
+            .filter(region -> region instanceof Run run && run.endOffset() == copy.held().endOffset() && run.lastTimestamp() > 0)
+            .map(Run.class::cast).findFirst();
+    }
+
+    private void voter(int id, CopyHistory copy, Run end, Health health) {
+        Origin last = last(lastRun(copy).orElseThrow());
+        long behind = end.lastTimestamp() - last.timestamp();
+        if (behind < Thresholds.NO_LEADER || history.conflict() || wasSeenAfter(id, last, end)) {
+            return;
+        }
+        Optional<Long> copied = copy.scan().copyNotes().flatMap(FileReading::value).map(notes ->
+            notes.from().toEpochMilli() - last.timestamp());
+        boolean fenced = health.episodes().stream().anyMatch(episode -> episode.node() == id && episode.lasts()
+            && episode.type() == Episode.Type.BROKER_DOWN);
+        if (history.options().stopped() || fenced || copied.orElse(0L) >= Thresholds.NO_LEADER) {
+            add(Episode.Type.VOTER_DOWN, 0, new Cause(Cause.Type.LAST_RECORD, id, last), null);
+        } else if (copied.isEmpty() && (behind >= Thresholds.EARLY_COPY || leaderOf(last.epoch()) == id
+            && end.epoch() > last.epoch() || othersEndTogether(end))) {
+            add(Episode.Type.VOTER_ENDS_EARLY, 0, new Cause(Cause.Type.LAST_RECORD, id, last), null);
+        }
+    }
+
+    /** Whether two copies reach the end of the log, so that they were not taken one after the other from running nodes. */
+    private boolean othersEndTogether(Run end) {
+        return history.copies().stream().flatMap(copy -> lastRun(copy).stream())
+            .filter(run -> end.lastTimestamp() - run.lastTimestamp() <= Thresholds.SECOND).count() > 1;
+    }
+
+    /** Whether the log shows that the node ran after its copy ends, which makes it an early copy. */
+    private boolean wasSeenAfter(int id, Origin last, Run end) {
+        return leaderOf(end.epoch()) == id || main.state().events().from(last.offset() + 1).stream().map(LogState.Sourced::event)
+            .filter(event -> event.at().timestamp() - last.timestamp() >= Thresholds.NO_LEADER)
+            .anyMatch(event -> event instanceof Event.RegisterController registered && registered.controllerId() == id
+                || event instanceof Event.LeaderChange change && change.grantingVoters().stream().anyMatch(voter ->
+                voter.id() == id));
+    }
+}

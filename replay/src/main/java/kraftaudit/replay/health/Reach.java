@@ -1,0 +1,74 @@
+package kraftaudit.replay.health;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Origin;
+
+/**
+ * The partitions that had one kind of trouble in some episodes.
+ *
+ * @param partitions   distinct partitions
+ * @param lasting      those that still have it at the end of the log
+ * @param topics       the topic with the most partitions first
+ * @param milliseconds summed over the partitions
+ * @param longest      the longest episode, in milliseconds
+ * @param from         when the first began; empty if there are none
+ * @param until        when the last ended, or the end of the log
+ */
+public record Reach(int partitions, int lasting, List<Topic> topics, long milliseconds, long longest, Optional<Origin> from,
+    Optional<Origin> until) {
+    private static final Reach NONE = new Reach(0, 0, List.of(), 0, 0, Optional.empty(), Optional.empty());
+
+    public Reach {
+        topics = List.copyOf(topics);
+    }
+
+    /** A topic, and how many of its partitions are concerned. */
+    public record Topic(Entity topic, int partitions) {
+    }
+
+    /**
+     * @param episodes of partitions, in the order in which they began
+     * @param end      the end of the log
+     */
+    public static Reach of(List<Episode> episodes, Origin end) {
+        if (episodes.isEmpty()) {
+            return NONE;
+        }
+        Set<Entity> partitions = new HashSet<>();
+        Set<Entity> lasting = new HashSet<>();
+        Map<Entity, Integer> topics = new LinkedHashMap<>();
+        long sum = 0;
+        long longest = 0;
+        Origin until = episodes.get(0).until(end);
+        for (Episode episode : episodes) {
+            Entity partition = episode.partition().orElseThrow();
+            if (partitions.add(partition)) {
+                topics.merge(partition.topic(), 1, Integer::sum);
+            }
+            if (episode.lasts()) {
+                lasting.add(partition);
+            }
+            sum += episode.milliseconds(end);
+            longest = Math.max(longest, episode.milliseconds(end));
+            until = episode.until(end).offset() > until.offset() ? episode.until(end) : until;
+        }
+        List<Topic> ranked = new ArrayList<>();
+        topics.forEach((topic, count) -> ranked.add(new Topic(topic, count)));
+        ranked.sort(Comparator.comparing((Topic topic) -> !topic.topic().isNamed()).thenComparingInt(topic -> -topic.partitions())
+            .thenComparing(topic -> topic.topic().name()));
+        return new Reach(partitions.size(), lasting.size(), ranked, sum, longest, Optional.of(episodes.get(0).from()),
+            Optional.of(until));
+    }
+
+    public boolean isEmpty() {
+        return partitions == 0;
+    }
+}
