@@ -52,6 +52,8 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <xz.version>1.12</xz.version>
+    <zstd.version>1.5.7-17</zstd.version>
     <javafx.version>21.0.11</javafx.version>
     <atlantafx.version>2.0.1</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>

@@ -5,6 +5,9 @@ module kraftaudit.audit {
     requires info.picocli;
     requires org.apache.commons.csv;
     requires org.apache.commons.compress;
+    // Codecs that commons-compress uses only if they are there.
+    requires org.tukaani.xz;
+    requires com.github.luben.zstd_jni;
 
     exports kraftaudit;
     exports kraftaudit.audit;

@@ -12,6 +12,7 @@ import kraftaudit.reader.Reader;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.TransitDamage;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
@@ -87,7 +88,8 @@ public final class Pipe {
      * @param hashes whether to compute the SHA-256 of every file seen, used or not, while reading it. Otherwise only the
      *               length and the modification time of used files are checked
      */
-    public static CaptureInput load(Capture capture, Settings settings, Progress progress, boolean hashes) {
+    public static CaptureInput load(Capture found, Settings settings, Progress progress, boolean hashes) {
+        Capture capture = TransitDamage.setAside(found);
         long scanned = capture.directories().stream().flatMap(d -> d.files().stream())
             .filter(f -> Reader.SCANNED.contains(f.kind()))
             .mapToLong(CapturedFile::length).sum();

@@ -1,7 +1,11 @@
 package kraftaudit.audit.answers;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
@@ -9,6 +13,7 @@ import kraftaudit.audit.Severity;
 /** Names the files that could not be read. Every report begins with them, since its answers had to do without them. */
 public final class Unread {
     private static final String RULE = "F01";
+    private static final int MOST_NAMED = 8;
     /** What a finding of F14 is about if a log lacks its last records. */
     public static final String LOG_END = "end of the log";
 
@@ -18,11 +23,19 @@ public final class Unread {
     /** One sentence; empty if everything that the answers need was read. */
     public static Optional<String> sentence(List<Finding> findings) {
         List<Finding> unread = findings.stream().filter(Unread::isOne).toList();
-        int more = unread.size() - 1;
-        return unread.stream().findFirst().map(first -> "Not read: "
-            + first.where().place().map(place -> place.file()).orElse(first.subject()) + " ("
-            + first.found().replaceFirst("^could not be read: ", "") + ")"
-            + (more == 0 ? "" : " and " + English.count(more, "more file")) + ".");
+        if (unread.isEmpty()) {
+            return Optional.empty();
+        }
+        // What belongs to no copy may be a whole copy, so each is named. Of the files of known copies, the first is enough.
+        List<Finding> named = Stream.concat(unread.stream().filter(found -> found.where().copy().isEmpty()).limit(MOST_NAMED),
+            unread.stream().filter(found -> !found.where().copy().isEmpty()).limit(1)).toList();
+        Map<String, String> byReason = named.stream().collect(Collectors.groupingBy(
+            found -> found.found().replaceFirst("^could not be read: ", ""), LinkedHashMap::new,
+            Collectors.mapping(found -> found.where().place().map(place -> place.file()).orElse(found.subject()),
+                Collectors.joining(", "))));
+        int more = unread.size() - named.size();
+        return Optional.of(byReason.entrySet().stream().map(reason -> reason.getValue() + " (" + reason.getKey() + ")")
+            .collect(Collectors.joining(", ", "Not read: ", more == 0 ? "." : " and " + English.count(more, "more file") + ".")));
     }
 
     /** Whether a finding is about a file that the answers need. */

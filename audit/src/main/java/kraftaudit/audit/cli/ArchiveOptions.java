@@ -23,11 +23,15 @@ final class ArchiveOptions {
         description = "how many times its own length an archive may unpack to (default 200, and only above 1G)")
     private Optional<Integer> ratio = Optional.empty();
 
+    @Option(names = "--archive-max-depth", paramLabel = "N", converter = CountConverter.class,
+        description = "how many archives may lie inside each other (default 8); they share the limits of the outer one")
+    private Optional<Integer> depth = Optional.empty();
+
     ArchiveLimits limits() {
         ArchiveLimits standard = ArchiveLimits.DEFAULT;
         // A ratio that was given applies to small archives too.
         return new ArchiveLimits(entries.orElse(standard.entries()), bytes.orElse(standard.bytes()),
-            ratio.orElse(standard.ratio()), ratio.isPresent() ? 0 : standard.ratioFrom());
+            ratio.orElse(standard.ratio()), ratio.isPresent() ? 0 : standard.ratioFrom(), depth.orElse(standard.depth()));
     }
 
     /** A number of at least 1. */

@@ -78,7 +78,7 @@ public final class CommandLineTool {
         commandListHeading = "%nCommands:%n", optionListHeading = "Options:%n",
         footer = {"", "kraft-audit COMMAND --help shows the options of a command, with examples.", "",
         "A PATH is a log directory, a __cluster_metadata-0, a folder that holds several captured log",
-        "directories at any depth, a single segment or checkpoint, or a zip, tar or tar.gz of these.",
+        "directories at any depth, a single segment or checkpoint, or an archive of these.",
         "Times are UTC. One without a date, such as 02:13, is the one nearest to the end of the log.", "",
             "Exit codes: 0 nothing at or above --fail-on, 1 findings, 2 wrong usage,",
             "3 input unreadable or nothing found, 70 the tool's own fault.", "",

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The input of every command that works on a capture. */
 final class InputOptions {
     @Parameters(paramLabel = "PATH", arity = "0..*",
-        description = "log directories, folders of them, single files, or archives (zip, tar, tar.gz) of these; - is an archive "
+        description = "log directories, folders of them, single files, or archives (zip, 7z, tar.*) of these; - is an archive "
             + "on standard input")
     private List<Path> paths = List.of();
 

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import org.apache.commons.compress.MemoryLimitException;
+import org.apache.commons.compress.PasswordRequiredException;
 
 /**
  * An archive was refused. The message is one line that begins with the name of the archive and names the entry at fault, if
@@ -37,6 +39,13 @@ public final class ArchiveRefused extends Exception {
         }
         if (failure instanceof FileSystemException system && system.getReason() != null) {
             return system.getReason();
+        }
+        if (failure instanceof PasswordRequiredException) {
+            return "encrypted; unpack it first";
+        }
+        if (failure instanceof MemoryLimitException memory) {
+            return "unpacking needs " + (memory.getMemoryNeededInKb() >> 10) + " MiB, more than half of Java's memory; "
+                + "JDK_JAVA_OPTIONS=-Xmx4g gives it 4 GiB";
         }
         if (failure instanceof EOFException) {
             return "truncated: it ends in the middle of a file";

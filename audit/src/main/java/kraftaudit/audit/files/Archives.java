@@ -3,22 +3,20 @@ package kraftaudit.audit.files;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.FileState;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.capture.Unpacker;
 
 /**
  * The archives of one run, and the private temporary folder that they are unpacked to. The folder is created with the first
@@ -26,12 +24,14 @@ import kraftaudit.reader.capture.CaptureFinder;
  * exits, even after Ctrl-C.
  */
 public final class Archives implements AutoCloseable {
-    private static final int LONGEST_MAGIC = 262;
-
     private final ArchiveLimits limits;
     private final Path parent;
     private Optional<TemporaryFolder> folder = Optional.empty();
-    private final Map<Path, CaptureFinder.Given> known = new HashMap<>();
+    /** The folder of each unpacked archive, by the real path of the archive. */
+    private final Map<Path, Path> known = new HashMap<>();
+    /** By the folder of each unpacked archive. */
+    private final Map<Path, Nesting> nestings = new HashMap<>();
+    private final UnpackedNames names = new UnpackedNames();
     private int count;
 
     /** The PATH that stands for an archive on standard input. */
@@ -47,111 +47,104 @@ public final class Archives implements AutoCloseable {
         this.parent = parent;
     }
 
-    /** The formats of archives. */
-    private static final Pattern NAMED_ARCHIVE = Pattern.compile("(?i)(.+?)\\.(zip|tar|tgz|tar\\.gz)");
-    /** A folder with more entries holds many captures, and not one. */
-    private static final int MOST_IN_FOLDER = 50;
+    private record Nesting(Budget budget, int depth) {
+    }
 
-    private enum Format { ZIP, TAR, TAR_GZ, NONE }
-
-    /**
-     * Whether a PATH is a file with the name of an archive or with its first bytes. A segment is never taken for one: those
-     * bytes would be a base offset beyond two quintillion.
-     */
+    /** Whether a PATH is a file with the name or the content of an archive. A segment is never taken for one. */
     public static boolean isArchive(Path path) {
-        if (!Files.isRegularFile(path)) {
-            return false;
-        }
-        String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
-        if (name.endsWith(".zip") || name.endsWith(".tar") || name.endsWith(".tgz") || name.endsWith(".tar.gz")) {
-            return true;
-        }
-        try {
-            return format(path) != Format.NONE;
-        } catch (IOException unreadable) {
-            return false;
-        }
+        return Files.isRegularFile(path) && PackedFile.isArchive(path, String.valueOf(path.getFileName()));
     }
 
     /**
-     * The PATHs to look for captures in. An archive is unpacked, but only once if it is named twice, and so are the archives
-     * that lie in a given folder. Everything else is used where it is, even if it does not exist.
+     * The PATHs to look for captures in. An archive is unpacked, but only once if it is named twice. Everything else is used
+     * where it is, even if it does not exist. Archives below a PATH are unpacked when the finder comes across them. One that is
+     * refused becomes an unreadable file of the capture.
      *
-     * @throws ArchiveRefused for the first archive that is refused
+     * @throws ArchiveRefused if the only PATH is an archive that is refused
      */
     public List<CaptureFinder.Given> given(List<Path> paths) throws ArchiveRefused {
         List<CaptureFinder.Given> given = new ArrayList<>();
         for (Path path : paths) {
-            given.add(path.equals(STANDARD_INPUT) ? piped() : isArchive(path) ? once(path) : CaptureFinder.Given.inPlace(path));
-            for (Path archive : archivesIn(path)) {
-                given.add(once(archive));
+            boolean piped = path.equals(STANDARD_INPUT);
+            Path as = piped ? Path.of("stdin") : path;
+            try {
+                given.add(given(piped ? piped() : isArchive(path) ? once(path) : path, as));
+            } catch (ArchiveRefused refused) {
+                if (paths.size() == 1 || folder.isEmpty()) {
+                    throw refused.of(as);
+                }
+                Path place = emptyFolder();
+                names.omit(place, new Unpacker.Omitted(FileKind.UNREADABLE, refused.getMessage()));
+                given.add(given(place, as));
             }
         }
         return given;
     }
 
-    /** The archives of a folder, as {@code collect} writes them for each node, unless they were unpacked beside themselves. */
-    private static List<Path> archivesIn(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> list = Files.list(folder)) {
-            List<Path> entries = list.limit(MOST_IN_FOLDER + 1).toList();
-            return entries.size() > MOST_IN_FOLDER ? List.of() : entries.stream().filter(Files::isRegularFile)
-                .filter(Archives::isOnlyHere).sorted().toList();
-        } catch (IOException | UncheckedIOException unreadable) {
-            return List.of();
-        }
+    private CaptureFinder.Given given(Path path, Path as) {
+        return new CaptureFinder.Given(path, as, names::shown, new Found());
     }
 
-    private static boolean isOnlyHere(Path file) {
-        Matcher name = NAMED_ARCHIVE.matcher(file.getFileName().toString());
-        return name.matches() && !Files.isDirectory(file.resolveSibling(name.group(1)));
+    /** The archives that the finder comes across. */
+    private final class Found implements Unpacker {
+        @Override
+        public Optional<Path> open(Path file, String name) throws IOException {
+            if (!PackedFile.isArchive(file, name) || PackedFile.isProgramOrDocument(file, name)) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(once(file));
+            } catch (ArchiveRefused refused) {
+                throw new IOException(refused.getMessage(), refused);
+            }
+        }
+
+        @Override
+        public Optional<Unpacker.Omitted> omitted(Path path) {
+            return names.omitted(path);
+        }
     }
 
     /** The archive on standard input. It is saved to a file first, because a stream cannot be read twice. */
-    private CaptureFinder.Given piped() throws ArchiveRefused {
-        if (known.containsKey(STANDARD_INPUT)) {
-            return known.get(STANDARD_INPUT);
-        }
-        Path name = Path.of("stdin");
-        try {
-            Path file = newFolder().resolve(name);
-            copy(System.in, file, limits.bytes());
-            known.put(STANDARD_INPUT, unpackAs(file, name));
-            Files.delete(file);
-        } catch (IOException failure) {
-            throw new ArchiveRefused(ArchiveRefused.reason(failure)).of(name);
+    private Path piped() throws ArchiveRefused {
+        if (!known.containsKey(STANDARD_INPUT)) {
+            Path file = emptyFolder().resolve("stdin");
+            try {
+                copy(System.in, file);
+                known.put(STANDARD_INPUT, contents(file));
+                Files.delete(file);
+            } catch (IOException failure) {
+                throw new ArchiveRefused(ArchiveRefused.reason(failure));
+            }
         }
         return known.get(STANDARD_INPUT);
     }
 
-    private static void copy(InputStream in, Path file, long most) throws IOException {
+    private void copy(InputStream in, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
             byte[] buffer = new byte[1 << 16];
-            long left = most;
+            long left = limits.bytes();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 left -= read;
                 if (left < 0) {
-                    throw new IOException("more than " + most + " bytes");
+                    throw new IOException(Budget.tooManyBytes(limits));
                 }
                 out.write(buffer, 0, read);
             }
         }
     }
 
-    private CaptureFinder.Given once(Path archive) throws ArchiveRefused {
+    private Path once(Path archive) throws ArchiveRefused {
         Path real;
         try {
             real = archive.toRealPath();
         } catch (IOException failure) {
-            throw new ArchiveRefused(ArchiveRefused.reason(failure)).of(archive);
+            throw new ArchiveRefused(ArchiveRefused.reason(failure));
         }
-        CaptureFinder.Given before = known.get(real);
-        CaptureFinder.Given unpacked = before == null ? unpack(archive)
-            : new CaptureFinder.Given(before.path(), archive, before.shown());
-        known.putIfAbsent(real, unpacked);
-        return unpacked;
+        if (!known.containsKey(real)) {
+            known.put(real, contents(real));
+        }
+        return known.get(real);
     }
 
     /**
@@ -162,65 +155,43 @@ public final class Archives implements AutoCloseable {
      * @throws ArchiveRefused if an entry is refused, the archive is damaged or there is no room. Nothing of it is left then
      */
     public CaptureFinder.Given unpack(Path archive) throws ArchiveRefused {
-        return unpackAs(archive, archive);
+        try {
+            return given(contents(archive), archive);
+        } catch (ArchiveRefused refused) {
+            throw refused.of(archive);
+        }
     }
 
-    private CaptureFinder.Given unpackAs(Path archive, Path name) throws ArchiveRefused {
-        Path to;
-        try {
-            to = newFolder();
-        } catch (IOException failure) {
-            throw new ArchiveRefused("cannot create a temporary folder: " + ArchiveRefused.reason(failure)).of(name);
+    private Path contents(Path archive) throws ArchiveRefused {
+        FileState before = FileState.of(archive);
+        Nesting outer = Stream.iterate(archive, Objects::nonNull, Path::getParent).filter(nestings::containsKey).findFirst()
+            .map(nestings::get).orElseGet(() -> new Nesting(new Budget(limits, before.length()), 0));
+        if (outer.depth() >= limits.depth()) {
+            throw new ArchiveRefused("more than " + limits.depth() + " archives inside each other; --archive-max-depth raises "
+                + "the limit");
         }
+        Path to = emptyFolder();
         try {
-            FileState before = FileState.of(archive);
-            CaptureFinder.Given given = unpack(archive, to, name);
+            PackedFile.unpack(archive, new UnpackedFolder(to, outer.budget(), names, folder.orElseThrow()));
             if (!before.equals(FileState.of(archive))) {
                 throw new ArchiveRefused("changed while it was unpacked");
             }
-            return given;
         } catch (ArchiveRefused refused) {
             TemporaryFolder.deleteTree(to);
-            throw refused.of(name);
+            throw refused;
+        } finally {
+            TemporaryFolder.deleteTree(UnpackedFolder.spooled(to));
         }
+        nestings.put(to, new Nesting(outer.budget(), outer.depth() + 1));
+        return to;
     }
 
-    private CaptureFinder.Given unpack(Path archive, Path to, Path name) throws ArchiveRefused {
+    private Path emptyFolder() throws ArchiveRefused {
         try {
-            Format format = format(archive);
-            UnpackedFolder unpacked = new UnpackedFolder(to, limits, Files.size(archive), folder.orElseThrow());
-            switch (format) {
-                case ZIP -> ZipEntries.unpack(archive, unpacked, limits);
-                case TAR -> TarEntries.unpack(archive, false, unpacked);
-                case TAR_GZ -> TarEntries.unpack(archive, true, unpacked);
-                case NONE -> throw new ArchiveRefused("not a zip, tar or tar.gz");
-            }
-            unpacked.finish();
-            return new CaptureFinder.Given(unpacked.root(), name, unpacked::shown);
+            return newFolder().toRealPath();
         } catch (IOException failure) {
-            throw new ArchiveRefused(ArchiveRefused.reason(failure));
-        } catch (RuntimeException hostile) {
-            // The libraries throw many kinds of these for bytes that are not an archive.
-            throw new ArchiveRefused("damaged: " + hostile.getClass().getSimpleName());
+            throw new ArchiveRefused("cannot create a temporary folder: " + ArchiveRefused.reason(failure));
         }
-    }
-
-    private static Format format(Path archive) throws IOException {
-        byte[] first;
-        try (InputStream in = Files.newInputStream(archive)) {
-            first = in.readNBytes(LONGEST_MAGIC);
-        }
-        String text = new String(first, StandardCharsets.ISO_8859_1);
-        if (text.startsWith("PK\3\4") || text.startsWith("PK\5\6") || text.startsWith("PK\7\b")) {
-            return Format.ZIP;
-        }
-        if (text.startsWith("\u001f\u008b\b")) {
-            return Format.TAR_GZ;
-        }
-        // Tars from before 1988 have no magic bytes.
-        boolean old = String.valueOf(archive.getFileName()).toLowerCase(Locale.ROOT).endsWith(".tar")
-            && first.length == LONGEST_MAGIC;
-        return old || text.startsWith("ustar", 257) ? Format.TAR : Format.NONE;
     }
 
     private Path newFolder() throws IOException {

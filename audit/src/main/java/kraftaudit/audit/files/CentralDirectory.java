@@ -27,7 +27,7 @@ final class CentralDirectory {
                 throw new ArchiveRefused("truncated: a zip ends with the list of its files, and this one does not");
             }
             if (channel.size() / HEADER_LENGTH > limits.entries() && headers(channel, limits.entries()) > limits.entries()) {
-                throw new ArchiveRefused("more than " + limits.entries() + " entries");
+                throw new ArchiveRefused(Budget.tooManyEntries(limits));
             }
         }
     }

@@ -2,11 +2,13 @@ package kraftaudit.audit.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
  * The content of a gzip file with one or more members. {@link java.util.zip.GZIPInputStream} ignores whatever follows the
- * last member. Here it is an error, except for zeros that fill up a block, which gzip itself ignores too.
+ * last member. Here it is an error, except for zeros that fill up a block, and for lines of text, such as a message of kubectl.
  */
 final class GzipMembers extends InputStream {
     private static final int MAGIC = 0x1f8b;
@@ -45,12 +47,13 @@ final class GzipMembers extends InputStream {
             return true;
         }
         file.reset();
-        byte[] rest = new byte[8192];
-        for (int read = file.read(rest); read >= 0; read = file.read(rest)) {
-            for (int i = 0; i < read; i++) {
-                if (rest[i] != 0) {
-                    throw new IOException("unexpected bytes after the end of the gzip data");
-                }
+        byte[] rest = file.readNBytes(Packing.HEAD);
+        if (rest.length < Packing.HEAD && new String(rest, StandardCharsets.ISO_8859_1).matches("\0*+[^\0]*\n")) {
+            return false;
+        }
+        for (; rest.length > 0; rest = file.readNBytes(Packing.HEAD)) {
+            if (!Arrays.equals(rest, new byte[rest.length])) {
+                throw new IOException("unexpected bytes after the end of the gzip data");
             }
         }
         return false;

@@ -4,126 +4,121 @@ import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PushbackInputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import kraftaudit.reader.capture.Unpacker;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * The entries of a tar, compressed by gzip or not, in their order. If more tars follow in the same file, as {@code cat} and
- * {@code kraft-audit collect} write them, their entries are unpacked too.
+ * The entries of a tar, in their order. If more tars follow in the same file, as {@code cat} and {@code kraft-audit collect}
+ * write them, their entries are unpacked too. Text between and after them is skipped.
  */
 final class TarEntries {
     /** Most bytes allowed for the headers of one entry, since long names and attributes are kept in memory. */
     private static final long LONGEST_HEADERS = 1 << 20;
     /** Most bytes allowed after the last entry. Programs fill up the last block, which has at most 1 MiB by their defaults. */
     private static final long LONGEST_END = 1 << 26;
-    private static final int BLOCK = 512;
-    private static final int MAGIC_AT = 257;
+    private static final int BLOCK = Packing.TAR_BLOCK;
     private static final byte[] ZEROS = new byte[BLOCK];
 
     private TarEntries() {
     }
 
-    static void unpack(Path archive, boolean gzip, UnpackedFolder target) throws ArchiveRefused, IOException {
+    /** @param suspect whether the file shows signs of damage in transit; then it must end exactly at the end of a block */
+    static void unpack(BufferedInputStream in, UnpackedFolder target, boolean suspect) throws ArchiveRefused, IOException {
         String last = "";
-        try (InputStream file = new BufferedInputStream(Files.newInputStream(archive), 1 << 16);
-             Bounded bounded = new Bounded(gzip ? new GzipMembers(file) : file);
-             PushbackInputStream rest = new PushbackInputStream(bounded, BLOCK)) {
+        Bounded bounded = new Bounded(in);
+        try {
             do {
-                // Blocks are read one by one: if a program does not fill up its last ones, the next tar may begin right after
-                // them.
-                TarArchiveInputStream tar = new TarArchiveInputStream(rest, BLOCK, BLOCK, StandardCharsets.UTF_8.name());
+                Tar tar = new Tar(bounded);
                 for (TarArchiveEntry entry = next(tar, bounded); entry != null; entry = next(tar, bounded)) {
                     last = entry.getName();
                     unpack(tar, entry, target);
                 }
-            } while (anotherFollows(rest, bounded));
-            if (gzip) {
-                bounded.end();
-            } else if (!endsInZeros(archive)) {
-                throw new IOException("the end is missing");
+                if (!tar.ended) {
+                    throw new IOException("the end is missing");
+                }
+            } while (anotherFollows(in, suspect));
+        } catch (IOException | StackOverflowError failure) {
+            // The library calls itself for each extended header of an entry.
+            throw new IOException((last.isEmpty() ? "not a tar, or damaged: " : "damaged in or after entry " + last + ": ")
+                + (failure instanceof IOException io ? ArchiveRefused.reason(io) : "too many headers"), failure);
+        }
+    }
+
+    /** Moves to the next tar, or else to the very end, where a compression has its checksum. */
+    private static boolean anotherFollows(BufferedInputStream in, boolean suspect) throws IOException {
+        byte[] block = ZEROS;
+        for (long skipped = 0; Arrays.equals(block, ZEROS); skipped += BLOCK) {
+            if (skipped > LONGEST_END) {
+                throw new IOException("more than " + LONGEST_END + " bytes after the end of the tar");
             }
-        } catch (IOException failure) {
-            throw new ArchiveRefused((last.isEmpty() ? "not a tar, or damaged: " : "damaged in or after entry " + last + ": ")
-                + ArchiveRefused.reason(failure));
+            in.mark(BLOCK);
+            block = in.readNBytes(BLOCK);
         }
+        in.reset();
+        byte[] rest = Packing.peek(in);
+        Optional<Packing.Start> next = Packing.find(rest).filter(start -> start.packing() == Packing.TAR);
+        if (next.isPresent()) {
+            in.skipNBytes(next.get().position());
+            return true;
+        }
+        boolean text = rest.length < Packing.HEAD && IntStream.range(0, rest.length).noneMatch(i -> rest[i] == 0);
+        if (!text && (suspect || !Arrays.equals(rest, new byte[rest.length]))) {
+            throw new IOException("unexpected bytes after the end of the tar; if messages got into it, copy it again without "
+                + "2>&1 and -t");
+        }
+        return false;
     }
 
-    /** Skips the zeros after the end of a tar. Returns whether the header of another tar follows. */
-    private static boolean anotherFollows(PushbackInputStream rest, Bounded bounded) throws IOException {
-        bounded.limitEnd();
-        byte[] block = rest.readNBytes(BLOCK);
-        while (block.length == BLOCK && Arrays.equals(block, ZEROS)) {
-            block = rest.readNBytes(BLOCK);
-        }
-        boolean header = block.length == BLOCK && new String(block, MAGIC_AT, 5, StandardCharsets.ISO_8859_1).equals("ustar");
-        if (header) {
-            rest.unread(block);
-        }
-        return header;
-    }
-
-    /** Every tar ends with blocks of zeros. Without them, it was cut off between two entries. */
-    private static boolean endsInZeros(Path archive) throws IOException {
-        try (SeekableByteChannel channel = Files.newByteChannel(archive)) {
-            ByteBuffer block = ByteBuffer.allocate(BLOCK);
-            channel.position(Math.max(0, channel.size() - BLOCK));
-            while (block.hasRemaining() && channel.read(block) >= 0) {
-                // Go on until the block is full.
-            }
-            return Arrays.equals(block.array(), ZEROS);
-        }
-    }
-
-    private static TarArchiveEntry next(TarArchiveInputStream tar, Bounded bounded) throws IOException {
+    private static TarArchiveEntry next(Tar tar, Bounded bounded) throws IOException {
         bounded.left = LONGEST_HEADERS;
-        bounded.what = "headers of more than " + LONGEST_HEADERS + " bytes";
         TarArchiveEntry entry = tar.getNextEntry();
         bounded.left = Long.MAX_VALUE;
         return entry;
     }
 
-    private static void unpack(TarArchiveInputStream tar, TarArchiveEntry entry, UnpackedFolder target)
-        throws ArchiveRefused, IOException {
+    private static void unpack(Tar tar, TarArchiveEntry entry, UnpackedFolder target) throws ArchiveRefused, IOException {
         String name = entry.getName();
         if (!entry.isCheckSumOK()) {
-            throw new ArchiveRefused("not a tar, or damaged: a header whose checksum does not match");
-        }
-        if (name.indexOf('\\') >= 0) {
-            throw ArchiveRefused.entry(name, "a name with a backslash");
+            throw new IOException("a header whose checksum does not match");
         }
         if (entry.isSymbolicLink()) {
-            throw ArchiveRefused.entry(name, "a symbolic link");
-        }
-        if (entry.isLink()) {
-            throw ArchiveRefused.entry(name, "a hard link");
-        }
-        if (entry.isCharacterDevice() || entry.isBlockDevice() || entry.isFIFO()) {
-            throw ArchiveRefused.entry(name, "a device or pipe");
-        }
-        if (entry.isDirectory()) {
+            target.omit(name, Unpacker.Omitted.LINK);
+        } else if (entry.isLink()) {
+            target.hardLink(name, entry.getLinkName());
+        } else if (entry.isCharacterDevice() || entry.isBlockDevice() || entry.isFIFO()) {
+            target.omit(name, Unpacker.Omitted.DEVICE);
+        } else if (entry.isDirectory()) {
             target.folder(name);
-        } else if (entry.isFile() && tar.canReadEntryData(entry)) {
-            long length = target.file(name, () -> new Unclosed(tar), entry.getLastModifiedTime());
-            long expected = entry.isSparse() ? entry.getRealSize() : entry.getSize();
-            if (length != expected) {
-                throw ArchiveRefused.entry(name, "damaged: " + length + " bytes where the header says " + expected);
-            }
         } else {
-            throw ArchiveRefused.entry(name, "an entry of an unsupported type");
+            target.file(name, entry.getRealSize(), tar::read, entry.getLastModifiedTime());
+        }
+    }
+
+    /** Notes the block of zeros that ends a tar. Without it, the tar was cut off between two entries. */
+    private static final class Tar extends TarArchiveInputStream {
+        private boolean ended;
+
+        Tar(InputStream in) {
+            // Blocks are read one by one: if a program does not fill up its last ones, the next tar may begin right after them.
+            super(in, BLOCK, BLOCK, StandardCharsets.UTF_8.name());
+        }
+
+        @Override
+        protected byte[] readRecord() throws IOException {
+            byte[] block = super.readRecord();
+            ended |= Arrays.equals(block, ZEROS);
+            return block;
         }
     }
 
     /** Fails if more bytes are read than are allowed. */
     private static final class Bounded extends FilterInputStream {
         private long left = Long.MAX_VALUE;
-        private String what = "";
 
         Bounded(InputStream in) {
             super(in);
@@ -138,42 +133,17 @@ final class TarEntries {
         @Override
         public int read(byte[] buffer, int from, int length) throws IOException {
             if (left <= 0) {
-                throw new IOException(what);
+                throw new IOException("headers of more than " + LONGEST_HEADERS + " bytes");
             }
             int read = in.read(buffer, from, (int) Math.min(length, left));
-            left -= left == Long.MAX_VALUE ? 0 : Math.max(0, read);
+            left -= Math.max(0, read);
             return read;
-        }
-
-        /** From here on, only the end of the tar may follow. */
-        void limitEnd() {
-            left = LONGEST_END;
-            what = "more than " + LONGEST_END + " bytes after the end of the tar";
-        }
-
-        /** Reads what follows the last entry, because the checksum of the whole is at the very end. */
-        void end() throws IOException {
-            byte[] buffer = new byte[8192];
-            while (read(buffer, 0, buffer.length) >= 0) {
-                // no entry follows
-            }
         }
 
         @Override
         public long skip(long count) throws IOException {
             byte[] buffer = new byte[(int) Math.min(8192, Math.max(0, count))];
             return Math.max(0, read(buffer, 0, buffer.length));
-        }
-    }
-
-    /** The bytes of the current entry. Closing this stream must not close the archive. */
-    private static final class Unclosed extends FilterInputStream {
-        Unclosed(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public void close() {
         }
     }
 }

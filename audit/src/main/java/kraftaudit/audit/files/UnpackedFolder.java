@@ -2,197 +2,218 @@ package kraftaudit.audit.files;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
+import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.capture.Unpacker;
 
 /**
  * The folder that one archive is unpacked to. Only this class creates files in it. It checks every part of a name, never
- * overwrites anything and counts what it creates.
- *
- * <p>On disk, a part of a name is used as it is only if every file system accepts it. Any other is stored as {@code ~} and a
- * number and shown under its own name, so that the machine's locale, reserved names and long names make no difference.
+ * overwrites anything, creates no link and counts what it creates.
  */
 final class UnpackedFolder {
+    static final String EMPTY = "an archive without entries";
+
     private static final int DEEPEST = 64;
     private static final int LONGEST_NAME = 4096;
-    private static final Pattern TAKEN_EVERYWHERE = Pattern.compile("[A-Za-z0-9_.][A-Za-z0-9_.+()@ -]{0,99}");
-    private static final Pattern RESERVED_ON_WINDOWS = Pattern.compile("(?i)(con|prn|aux|nul|com[0-9]|lpt[0-9])(\\..*)?|.*[. ]");
-    private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
+    private static final Pattern DRIVE = Pattern.compile("^[A-Za-z]:(?=/)");
+    private static final Pattern INDEX = Pattern.compile("[0-9]{20}\\.(time)?index");
+    /** A running Kafka keeps two indexes of 10 MiB for every partition. This number of their zeros counts as one byte. */
+    private static final int ZEROS_A_BYTE = 256;
+    private static final long LONGEST_INDEX = 1L << 30;
+    private static final byte[] ZEROS = new byte[1 << 16];
 
     private final Path root;
-    private final ArchiveLimits limits;
-    private final long allowed;
+    private final Budget budget;
+    private final UnpackedNames names;
     private final TemporaryFolder temporary;
-    /** Every folder and file by its name in the archive, with the parts joined by {@code /}. */
-    private final Map<String, Made> made = new HashMap<>();
-    private final Map<String, String> shown = new HashMap<>();
-    private long bytes;
+    private final byte[] buffer = new byte[ZEROS.length];
+    private List<String> lastParts = List.of();
+    private Path lastFolder;
+    private boolean empty = true;
 
-    UnpackedFolder(Path root, ArchiveLimits limits, long archiveLength, TemporaryFolder temporary) {
+    UnpackedFolder(Path root, Budget budget, UnpackedNames names, TemporaryFolder temporary) {
         this.root = root;
+        this.lastFolder = root;
+        this.budget = budget;
+        this.names = names;
         this.temporary = temporary;
-        this.limits = limits;
-        this.allowed = limits.allowed(archiveLength);
     }
 
-    private record Made(Path path, boolean folder) {
-    }
-
-    /** Where the bytes of an entry come from. */
+    /** Where the bytes of an entry come from; like {@link InputStream#read(byte[])}. */
     interface Content {
-        InputStream open() throws IOException;
+        int read(byte[] buffer) throws IOException;
     }
 
-    Path root() {
-        return root;
-    }
-
-    /** The name in the archive for a file or folder with this name on disk. */
-    String shown(String onDisk) {
-        return shown.getOrDefault(onDisk, onDisk);
+    Budget budget() {
+        return budget;
     }
 
     /** Call this after the last entry. */
     void finish() throws ArchiveRefused {
-        if (made.isEmpty()) {
-            throw new ArchiveRefused("an archive without entries");
+        if (empty) {
+            throw new ArchiveRefused(EMPTY);
         }
+    }
+
+    /** Saves a stream beside the folder, for formats that are read from their end. */
+    Path spool(InputStream in) throws ArchiveRefused, IOException {
+        Path file = spooled(root);
+        write("(the whole archive)", file, in::read, 1);
+        return file;
+    }
+
+    static Path spooled(Path root) {
+        return root.resolveSibling(root.getFileName() + ".packed");
     }
 
     /** Creates a folder. It may exist already, as archives often name a folder more than once. */
     void folder(String name) throws ArchiveRefused {
-        folder(name, parts(name));
+        makeFolder(name, place(name));
     }
 
-    /**
-     * Creates a file.
-     *
-     * @return number of bytes written
-     */
-    long file(String name, Content content, FileTime modified) throws ArchiveRefused, IOException {
-        List<String> parts = parts(name);
-        if (parts.isEmpty()) {
-            throw ArchiveRefused.entry(name, "a file without a name");
+    /** Marks the place of an entry that is not unpacked. */
+    void omit(String name, Unpacker.Omitted what) throws ArchiveRefused {
+        Path path = place(name);
+        if (!Files.exists(path)) {
+            budget.remember(name);
+            makeFolder(name, path);
+            names.omit(path, what);
         }
-        Path parent = folder(name, parts.subList(0, parts.size() - 1));
-        Path path = make(name, String.join("/", parts), parent, parts.get(parts.size() - 1), false);
-        long length;
-        try (InputStream in = content.open(); OutputStream out = create(name, path)) {
-            length = copy(name, in, out);
+    }
+
+    /** A hard link is a second name for an earlier file of the same archive, and can lead nowhere else. */
+    void hardLink(String name, String earlier) throws ArchiveRefused, IOException {
+        Path source = root;
+        for (String part : parts(earlier)) {
+            source = source.resolve(names.onDisk(part, budget));
+        }
+        if (!Files.isRegularFile(source)) {
+            omit(name, Unpacker.Omitted.LINK);
+            return;
+        }
+        try (InputStream in = Files.newInputStream(source)) {
+            file(name, Files.size(source), in::read, Files.getLastModifiedTime(source));
+        }
+    }
+
+    /** Creates a file of the length that the archive declares. */
+    void file(String name, long length, Content content, FileTime modified) throws ArchiveRefused, IOException {
+        Path path = place(name);
+        String own = names.shown(path.getFileName().toString());
+        int zerosAByte = length <= LONGEST_INDEX && INDEX.matcher(own).matches() ? ZEROS_A_BYTE : 1;
+        budget.check(name, length / zerosAByte);
+        boolean again = Files.exists(path);
+        Path to = again ? root.resolve("~again") : path;
+        long written = write(name, to, content, zerosAByte);
+        if (written != length) {
+            throw new IOException(written + " bytes where the archive says " + length);
+        }
+        if (again) {
+            // The tars of two nodes in one file have the same names. Taking either entry would mix their logs.
+            if (Files.isDirectory(path) || Files.mismatch(path, to) >= 0
+                && (FileNames.isRead(own) || PackedFile.isArchive(to, own))) {
+                throw ArchiveRefused.entry(name, "a second entry with this name");
+            }
+            Files.delete(to);
+            return;
         }
         try {
             Files.setLastModifiedTime(path, modified);
         } catch (IOException timeThatCannotBe) {
             // The times of files only appear in the manifest, so the time of unpacking will do.
         }
-        return length;
     }
 
-    private OutputStream create(String name, Path path) throws ArchiveRefused {
-        try {
-            return temporary.make(() -> Files.newOutputStream(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
-        } catch (FileAlreadyExistsException exists) {
-            throw sameButForCase(name);
-        } catch (IOException failure) {
-            throw cannotWrite(failure);
-        }
-    }
-
-    private long copy(String name, InputStream in, OutputStream out) throws ArchiveRefused, IOException {
-        byte[] buffer = new byte[1 << 16];
-        long length = 0;
-        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-            length += read;
-            bytes += read;
-            if (bytes > allowed) {
-                throw ArchiveRefused.entry(name, bytes > limits.bytes()
-                    ? "the archive unpacks to more than " + limits.bytes() + " bytes"
-                    : "the archive unpacks to more than " + limits.ratio() + " times its own length");
-            }
-            try {
-                out.write(buffer, 0, read);
-            } catch (IOException failure) {
-                throw cannotWrite(failure);
-            }
-        }
-        return length;
-    }
-
-    private Path folder(String entry, List<String> parts) throws ArchiveRefused {
-        Path at = root;
-        for (int i = 0; i < parts.size(); i++) {
-            String whole = String.join("/", parts.subList(0, i + 1));
-            Made before = made.get(whole);
-            if (before == null) {
-                at = make(entry, whole, at, parts.get(i), true);
-                try {
-                    Path folder = at;
-                    temporary.make(() -> Files.createDirectory(folder));
-                } catch (FileAlreadyExistsException exists) {
-                    throw sameButForCase(entry);
-                } catch (IOException failure) {
-                    throw cannotWrite(failure);
+    /** Blocks of zeros become holes, which take no room on the disk. */
+    private long write(String name, Path path, Content content, int zerosAByte) throws ArchiveRefused, IOException {
+        try (FileChannel out = onDisk(() -> FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE,
+            StandardOpenOption.SPARSE))) {
+            long length = 0;
+            boolean hole = false;
+            for (int read = content.read(buffer); read > 0; read = content.read(buffer)) {
+                hole = Arrays.equals(buffer, 0, read, ZEROS, 0, read);
+                budget.spend(name, hole ? Math.max(1, read / zerosAByte) : read);
+                if (!hole) {
+                    put(out, ByteBuffer.wrap(buffer, 0, read), length);
                 }
-            } else if (before.folder()) {
-                at = before.path();
-            } else {
-                throw ArchiveRefused.entry(entry, "another entry is a file named " + whole);
+                length += read;
+            }
+            if (hole) {
+                put(out, ByteBuffer.allocate(1), length - 1);
+            }
+            return length;
+        }
+    }
+
+    private void put(FileChannel out, ByteBuffer bytes, long position) throws ArchiveRefused {
+        while (bytes.hasRemaining()) {
+            onDisk(() -> out.write(bytes, position + bytes.position()));
+        }
+    }
+
+    /** Counts an entry, creates the folders above it and returns its path. */
+    private Path place(String entry) throws ArchiveRefused {
+        List<String> parts = parts(entry);
+        budget.count(entry);
+        if (parts.isEmpty()) {
+            return root;
+        }
+        empty = false;
+        List<String> above = parts.subList(0, parts.size() - 1);
+        if (!above.equals(lastParts)) {
+            lastParts = above;
+            lastFolder = root;
+            for (String part : above) {
+                lastFolder = lastFolder.resolve(names.onDisk(part, budget));
+                names.enter(lastFolder);
+                if (makeFolder(entry, lastFolder)) {
+                    budget.count(entry);
+                }
             }
         }
-        return at;
+        return lastFolder.resolve(names.onDisk(parts.get(above.size()), budget));
     }
 
-    private Path make(String entry, String whole, Path parent, String part, boolean folder) throws ArchiveRefused {
-        if (made.containsKey(whole)) {
-            throw ArchiveRefused.entry(entry, "a second entry with this name");
+    /** Returns whether the folder is new. */
+    private boolean makeFolder(String entry, Path folder) throws ArchiveRefused {
+        if (Files.isDirectory(folder)) {
+            return false;
         }
-        if (made.size() >= limits.entries()) {
-            throw ArchiveRefused.entry(entry, "more than " + limits.entries() + " entries");
+        if (Files.exists(folder)) {
+            throw ArchiveRefused.entry(entry, "another entry is a file named " + names.shown(folder.getFileName().toString()));
         }
-        String onDisk = part;
-        if (!TAKEN_EVERYWHERE.matcher(part).matches() || RESERVED_ON_WINDOWS.matcher(part).matches()) {
-            onDisk = "~" + shown.size();
-            shown.put(onDisk, part);
+        onDisk(() -> Files.createDirectory(folder));
+        return true;
+    }
+
+    private <T> T onDisk(TemporaryFolder.Making<T> making) throws ArchiveRefused {
+        try {
+            return temporary.make(making);
+        } catch (IOException failure) {
+            throw new ArchiveRefused("cannot be unpacked to the temporary folder: " + ArchiveRefused.reason(failure));
         }
-        Path path = parent.resolve(onDisk);
-        made.put(whole, new Made(path, folder));
-        return path;
     }
 
-    private static ArchiveRefused sameButForCase(String name) {
-        return ArchiveRefused.entry(name, "another entry differs from it only in upper and lower case");
-    }
-
-    private static ArchiveRefused cannotWrite(IOException failure) {
-        return new ArchiveRefused("cannot be unpacked to the temporary folder: " + ArchiveRefused.reason(failure));
-    }
-
-    /** The parts of an entry's name; empty for the archive's own root. */
+    /** The parts of an entry's name. The archive is its own root: neither {@code /} nor {@code ..} leads above it. */
     private static List<String> parts(String name) throws ArchiveRefused {
         if (name.length() > LONGEST_NAME) {
-            throw ArchiveRefused.entry(name.substring(0, 100) + "...", "a name of " + name.length() + " characters");
-        }
-        if (name.startsWith("/") || DRIVE.matcher(name).matches()) {
-            throw ArchiveRefused.entry(name, "an absolute path");
-        }
-        if (name.indexOf('\0') >= 0) {
-            throw ArchiveRefused.entry(name.replace('\0', '?'), "a name with a zero byte");
+            throw ArchiveRefused.entry(name.substring(0, 100) + "...", "a name of more than " + LONGEST_NAME + " characters");
         }
         List<String> parts = new ArrayList<>();
-        for (String part : name.split("/")) {
+        // Windows programs write backslashes as separators.
+        for (String part : DRIVE.matcher(name.replace('\\', '/')).replaceFirst("").split("/")) {
             if (part.equals("..")) {
-                throw ArchiveRefused.entry(name, "leads out of the archive");
-            }
-            if (!part.isEmpty() && !part.equals(".")) {
+                parts.subList(Math.max(0, parts.size() - 1), parts.size()).clear();
+            } else if (!part.isEmpty() && !part.equals(".")) {
                 parts.add(part);
             }
         }

@@ -9,11 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import kraftaudit.reader.NothingFound;
 
 /**
- * Finds the log directories under the given PATHs in one walk over the folders. It opens no file, follows no symbolic link
+ * Finds the log directories under the given PATHs in one walk over the folders. It follows no symbolic link
  * except a PATH that is one, and looks at nothing outside the PATHs, so that a report depends only on what was given. A bare
  * {@code __cluster_metadata-0} therefore has no {@code meta.properties}, even if there is one beside it: give the log
  * directory.
@@ -23,7 +22,8 @@ import kraftaudit.reader.NothingFound;
  * another name). Inside a log directory, folders named {@code name-N} belong to topics and are not entered. Elsewhere a
  * node's folder can have such a name ({@code controller-0}), so only a folder that has segments, but neither
  * {@code quorum-state} nor checkpoints, counts as a topic's. All other folders are entered, up to {@value FolderWalk#DEEPEST}
- * levels deep. A folder with nothing but foreign files is listed as one entry.
+ * levels deep. A folder with nothing but foreign files is listed as one entry. An archive counts as a folder if the
+ * {@link Unpacker} opens it.
  */
 public final class CaptureFinder {
     /** The folder of the metadata log in a log directory. */
@@ -33,6 +33,8 @@ public final class CaptureFinder {
     private final boolean anyFile;
     private final List<LogDirectory> directories = new ArrayList<>();
     private final List<CapturedFile> others = new ArrayList<>();
+    /** Those of the directories that came out of archives. */
+    private final List<LogDirectory> unpacked = new ArrayList<>();
     /** Real paths of the folders whose files are already in {@link #directories}. */
     private final Set<Path> taken = new HashSet<>();
 
@@ -49,8 +51,14 @@ public final class CaptureFinder {
      * @param as    the PATH as the user wrote it, from which names are made; for an unpacked archive, the PATH of the archive
      * @param shown turns the name of a file or folder on disk into the name to show; they differ if a name in an archive had
      *              to be spelt differently to unpack it
+     * @param unpacker opens the archives below the PATH
      */
-    public record Given(Path path, Path as, UnaryOperator<String> shown) {
+    public record Given(Path path, Path as, UnaryOperator<String> shown, Unpacker unpacker) {
+        /** A PATH below which no archive is opened. */
+        public Given(Path path, Path as, UnaryOperator<String> shown) {
+            this(path, as, shown, Unpacker.NONE);
+        }
+
         /** A PATH that is read where it is. */
         public static Given inPlace(Path path) {
             return new Given(path, path, UnaryOperator.identity());
@@ -107,17 +115,29 @@ public final class CaptureFinder {
         if (directories.isEmpty()) {
             throw new NothingFound(nothing);
         }
+        unpacked.forEach(this::dropIfRepeated);
         return new Capture(distinctLabels(), others.stream().map(CaptureFinder::unused).sorted(BY_NAME).toList());
     }
 
-    /** Adds the reason to files that the audit would use in another place. */
+    /** People often unpack an archive and keep it. That makes no second copy. */
+    private void dropIfRepeated(LogDirectory directory) {
+        directories.stream().filter(other -> other != directory && Duplicates.repeats(directory, other)).findFirst()
+            .ifPresent(other -> {
+                directories.remove(directory);
+                directory.files().forEach(file -> others.add(file.kind() == FileKind.FOREIGN ? file
+                    : file.as(FileKind.FOREIGN, "the same as in " + other.label() + ": read once")));
+            });
+    }
+
+    /** Adds the reason to files that the audit would use in another place, or under another name. */
     private static CapturedFile unused(CapturedFile file) {
+        if (file.kind() == FileKind.ALMOST && file.offset().isPresent() && !file.ownName().endsWith(".txt")) {
+            return file.as(FileKind.UNREADABLE, file.note());
+        }
         return !file.kind().used() || !file.note().isEmpty() ? file
             : new CapturedFile(file.path(), file.name(), file.kind(), file.length(),
             "not used: neither in a log directory nor beside a segment or checkpoint");
     }
-
-    private static final Pattern ARCHIVE = Pattern.compile("(?is).*\\.(zip|tar|tgz|tar\\.gz)");
 
     static final Comparator<CapturedFile> BY_NAME = Comparator.comparing(CapturedFile::name, FolderListing.NAME_ORDER);
 
@@ -139,7 +159,7 @@ public final class CaptureFinder {
     private void root(GivenPath path, boolean alone, List<String> nothing) {
         int before = directories.size();
         String name = alone ? "" : path.name();
-        FolderWalk.Rest rest = new FolderWalk(path, listing, directories, taken).root(name);
+        FolderWalk.Rest rest = new FolderWalk(path, listing, directories, unpacked, taken).root(name);
         boolean empty = rest.files().isEmpty() && directories.size() == before;
         others.addAll(empty ? List.of(new CapturedFile(path.real(), path.name(), FileKind.FOREIGN, 0, "empty folder"))
             : rest.files());
@@ -152,14 +172,11 @@ public final class CaptureFinder {
         if (rest.files().isEmpty()) {
             return "empty folder";
         }
-        CapturedFile first = rest.files().stream().filter(f -> f.kind() != FileKind.FOREIGN).findFirst()
-            .orElse(rest.files().get(0));
+        CapturedFile first = rest.files().stream().filter(f -> f.kind() != FileKind.FOREIGN)
+            .min(Comparator.comparing(f -> f.kind() != FileKind.UNREADABLE)).orElse(rest.files().get(0));
         return first.path().equals(path.real()) ? describe(first)
             : "no KRaft log directory, segment or checkpoint in it; seen: " + first.name() + " (" + describe(first) + ")"
-                + (rest.count() > 1 ? " and " + (rest.count() - 1) + " more" : "")
-                + rest.files().stream().map(CapturedFile::name).filter(ARCHIVE.asMatchPredicate()).findFirst()
-                    .map(name -> "; " + name + " is an archive in it, which is read only if you give it as a PATH")
-                    .orElse("");
+                + (rest.count() > 1 ? " and " + (rest.count() - 1) + " more" : "");
     }
 
     private static String describe(CapturedFile file) {
@@ -181,10 +198,10 @@ public final class CaptureFinder {
             byDirectory.computeIfAbsent(inMetadataFolder ? folder.getParent() : folder, f -> new ArrayList<>()).add(path);
         }
         byDirectory.forEach((directory, members) -> {
-            List<CapturedFile> found = members.stream().map(p -> {
+            List<CapturedFile> found = Duplicates.resolve(members.stream().map(p -> {
                 FileNames.Named named = FileNames.file(FolderListing.nameOf(p.real()), false);
                 return p.file(anyFile ? renamed(named.kind(), FolderListing.nameOf(p.real())) : named.kind(), named.note());
-            }).sorted(BY_NAME).toList();
+            }).sorted(BY_NAME).toList());
             if (found.stream().anyMatch(f -> anyFile ? f.kind().used() : isLog(f.kind()))) {
                 directories.add(new LogDirectory(FolderListing.nameOf(directory), found));
             } else {

@@ -13,9 +13,14 @@ import java.util.OptionalLong;
  * @param note   why it is not used, or what is odd about its name; empty if the kind says it all
  */
 public record CapturedFile(Path path, String name, FileKind kind, long length, String note) {
-    /** The last part of its name. */
+    /** The last part of its name. A file like {@code NAME (1).log} that is taken for {@code NAME.log} has the latter. */
     public String ownName() {
-        return name.substring(name.lastIndexOf('/') + 1);
+        String own = name.substring(name.lastIndexOf('/') + 1);
+        return !note.isEmpty() && (kind.used() || kind == FileKind.UNREADABLE) ? FileNames.original(own) : own;
+    }
+
+    CapturedFile as(FileKind otherKind, String why) {
+        return new CapturedFile(path, name, otherKind, length, why);
     }
 
     /** The offset in a name such as {@code 00000000000000000469.index}; empty if it has none. */

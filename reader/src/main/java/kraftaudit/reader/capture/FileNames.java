@@ -54,8 +54,12 @@ public final class FileNames {
     private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|lz4|xz|bz2|zip)$");
     private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]+-[0-9]+");
     private static final Pattern TOPIC_RENAMED = Pattern.compile("[a-zA-Z0-9._-]+-[0-9]+\\.[0-9a-f]{32}-(delete|future|stray)");
-    private static final Pattern ARCHIVE = Pattern.compile("(?i).*\\.(zip|tar|tar\\.gz|tgz)");
-    private static final Pattern PACKED = Pattern.compile("(?i).*\\.(7z|rar|tar\\.(xz|bz2|zst|lz4)|txz|tbz2?|tzst)");
+    /** What browsers and file managers add. An ending like .bak is different: somebody took that file away from Kafka. */
+    private static final Pattern DUPLICATE =
+        Pattern.compile("(?i)^copy of |( ?\\(([0-9]+|copy)\\)|( -)? (copy|kopie|copie|copia)|_copy| [0-9]+){1,3}(?=\\.|$)");
+    private static final Pattern METADATA_RENAMED = Pattern.compile("(?s).*" + METADATA_FOLDER + "([^0-9].*)?");
+    static final Pattern ARCHIVE_ENDING = Pattern.compile("(?i)(?<=.)\\.(zip|7z|rar|tar|tgz|txz|tbz2?|tzst)"
+        + "( ?\\([0-9]+\\)|\\.(gz|xz|bz2|zstd?|lz4?|lzma|lzo|z|br|gpg|age|enc|b64|base64|part|crdownload)){0,4}$");
 
     private FileNames() {
     }
@@ -110,6 +114,21 @@ public final class FileNames {
     /** Whether the audit reads files or folders of this name: the folder of the metadata log and everything that describes it. */
     public static boolean isRead(String name) {
         return name.equals(METADATA_FOLDER) || file(name, false).kind().used();
+    }
+
+    /** Whether a file is named like an archive. Its content decides how it is read. */
+    public static boolean isArchive(String name) {
+        return !name.startsWith("._") && ARCHIVE_ENDING.matcher(name).find();
+    }
+
+    /** The name without marks like {@code (1)} and {@code - Copy}. */
+    static String original(String name) {
+        return DUPLICATE.matcher(name).replaceAll("");
+    }
+
+    /** Whether this is the name of the metadata folder, or that name with an addition such as .bak or a date. */
+    static boolean isLikeMetadataFolder(String name) {
+        return METADATA_RENAMED.matcher(name).matches();
     }
 
     /** Whether a folder of this name in a log directory belongs to a topic partition. */
@@ -218,7 +237,7 @@ public final class FileNames {
     private static Optional<String> plain(String name) {
         String stripped = name;
         for (int i = 0; i < 3; i++) {
-            for (String original : new String[] {stripped, stripped.toLowerCase(Locale.ROOT)}) {
+            for (String original : new String[] {stripped, stripped.toLowerCase(Locale.ROOT), original(stripped)}) {
                 FileKind kind = EXACT.get(original);
                 boolean known = kind != null ? kind.used()
                     : OF_SEGMENT.matcher(original).matches() && original.endsWith(".log")
@@ -233,11 +252,8 @@ public final class FileNames {
     }
 
     private static Named foreign(String name, boolean amongLogFiles) {
-        if (ARCHIVE.matcher(name).matches()) {
-            return new Named(FileKind.FOREIGN, "archive: not opened within a folder; give it as a PATH");
-        }
-        if (PACKED.matcher(name).matches()) {
-            return new Named(FileKind.FOREIGN, "archive of an unsupported format: unpack it first");
+        if (isArchive(name)) {
+            return new Named(FileKind.FOREIGN, "archive: not opened");
         }
         boolean endsLikeKafkas = name.endsWith(".log") || name.endsWith(".checkpoint") || name.endsWith(".checkpoint.part")
             || name.endsWith(".checkpoint.deleted");

@@ -1,10 +1,15 @@
 package kraftaudit.reader.capture;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.FolderListing.Entry;
 import kraftaudit.reader.capture.FolderListing.Type;
 
@@ -16,13 +21,20 @@ final class FolderWalk {
     private final GivenPath path;
     private final FolderListing listing;
     private final List<LogDirectory> directories;
+    private final List<LogDirectory> unpacked;
     private final Set<Path> taken;
+    /** What may hold a copy and was not read. It belongs to no log directory, even if it lies in one. */
+    private final List<CapturedFile> unread = new ArrayList<>();
+    private int openArchives;
 
     /**
      * @param directories log directories are added here
+     * @param unpacked    and also here, if they come out of an archive
      * @param taken       real paths of the folders whose files are already in {@code directories}; added to as well
      */
-    FolderWalk(GivenPath path, FolderListing listing, List<LogDirectory> directories, Set<Path> taken) {
+    FolderWalk(GivenPath path, FolderListing listing, List<LogDirectory> directories, List<LogDirectory> unpacked,
+        Set<Path> taken) {
+        this.unpacked = unpacked;
         this.path = path;
         this.listing = listing;
         this.directories = directories;
@@ -41,7 +53,28 @@ final class FolderWalk {
 
     /** Walks the PATH. Names start with {@code name}, which is empty if there is only one PATH. */
     Rest root(String name) {
-        return folder(path.real(), name, path.own(), 0);
+        Rest rest = path.unpacker().omitted(path.real())
+            .map(refused -> notRead(new CapturedFile(path.real(), path.name(), refused.kind(), 0, ""), refused.reason()))
+            .orElseGet(() -> folder(path.real(), name, path.own(), 0));
+        return new Rest(Stream.concat(unread.stream(), rest.files().stream()).toList(), rest.count());
+    }
+
+    private Rest notRead(CapturedFile file, String why) {
+        unread.add(file.as(FileKind.UNREADABLE, why));
+        return new Rest(List.of(), 1);
+    }
+
+    private List<Entry> list(Path folder) throws IOException {
+        return listing.list(folder).stream().map(entry -> path.unpacker().omitted(entry.path())
+            .map(omitted -> new Entry(entry.path(), entry.name(), type(omitted), 0, omitted.reason())).orElse(entry)).toList();
+    }
+
+    private static Type type(Unpacker.Omitted omitted) {
+        return switch (omitted.kind()) {
+            case SYMBOLIC_LINK -> Type.LINK;
+            case FOREIGN -> Type.SPECIAL;
+            default -> Type.UNKNOWN;
+        };
     }
 
     /**
@@ -52,12 +85,12 @@ final class FolderWalk {
      */
     private Rest folder(Path folder, String name, String own, int depth) {
         if (depth > DEEPEST) {
-            return Rest.of(new CapturedFile(folder, name, FileKind.FOREIGN, 0, "more than " + DEEPEST
-                + " folders deep: not entered"), 1);
+            return notRead(new CapturedFile(folder, name, FileKind.FOREIGN, 0, ""), "more than " + DEEPEST
+                + " folders deep; give it as a PATH");
         }
         List<Entry> entries;
         try {
-            entries = listing.list(folder);
+            entries = list(folder);
         } catch (IOException failure) {
             return Rest.of(new CapturedFile(folder, name.isEmpty() ? own : name, FileKind.UNREADABLE, 0,
                 SystemReason.of(failure)), 1);
@@ -91,8 +124,7 @@ final class FolderWalk {
     }
 
     private Rest logDirectory(Path folder, String name, String own, int depth, List<Entry> entries) {
-        boolean hasMetadataFolder = entries.stream().anyMatch(e -> e.type() == Type.FOLDER
-            && shown(e).equals(FileNames.METADATA_FOLDER));
+        Optional<Entry> log = metadataFolder(entries);
         if (taken.contains(folder)) {
             return Rest.of(new CapturedFile(folder, name, FileKind.FOREIGN, 0, "also under another PATH: read once"), 1);
         }
@@ -100,18 +132,32 @@ final class FolderWalk {
         List<CapturedFile> files = new ArrayList<>();
         long count = 0;
         for (Entry entry : entries) {
-            Rest rest = entry.type() == Type.FOLDER && shown(entry).equals(FileNames.METADATA_FOLDER)
-                ? metadataFolder(entry, join(name, shown(entry)))
+            Rest rest = log.equals(Optional.of(entry)) ? metadataFolder(entry, join(name, shown(entry)), depth)
                 : member(entry, name, depth, Role.LOG_DIRECTORY);
             files.addAll(rest.files());
             count += rest.count();
         }
-        List<CapturedFile> placed = hasMetadataFolder ? Misplaced.sortOut(files, name) : files;
+        log.filter(entry -> !shown(entry).equals(FileNames.METADATA_FOLDER)).ifPresent(entry -> files.add(
+            new CapturedFile(entry.path(), join(name, shown(entry)), FileKind.ALMOST, 0, "the renamed folder " + shown(entry)
+                + " is read as this node's log; Kafka only uses " + FileNames.METADATA_FOLDER)));
+        List<CapturedFile> named = Duplicates.resolve(files);
+        List<CapturedFile> placed = log.map(entry -> Misplaced.sortOut(named, join(name, shown(entry)))).orElse(named);
         if (placed.stream().noneMatch(f -> f.kind().used())) {
             return new Rest(placed, count);
         }
         directories.add(new LogDirectory(label(folder, name, own), placed.stream().sorted(CaptureFinder.BY_NAME).toList()));
+        if (openArchives > 0 || path.unpacked()) {
+            unpacked.add(directories.get(directories.size() - 1));
+        }
         return new Rest(List.of(), count);
+    }
+
+    /** The node's log. A renamed folder counts only if it is the only candidate; otherwise it is a copy of its own. */
+    private Optional<Entry> metadataFolder(List<Entry> entries) {
+        List<Entry> candidates = entries.stream().filter(entry -> shown(entry).equals(FileNames.METADATA_FOLDER)
+            || entry.type() == Type.FOLDER && FileNames.isLikeMetadataFolder(shown(entry))).toList();
+        return candidates.stream().filter(entry -> entry.type() == Type.FOLDER
+            && (candidates.size() == 1 || shown(entry).equals(FileNames.METADATA_FOLDER))).findFirst();
     }
 
     private String label(Path folder, String name, String own) {
@@ -126,31 +172,88 @@ final class FolderWalk {
     }
 
     /** Lists {@code __cluster_metadata-0}, in which Kafka has no folders. */
-    private Rest metadataFolder(Entry folder, String name) {
+    private Rest metadataFolder(Entry folder, String name, int depth) {
         taken.add(folder.path());
         List<Entry> entries;
         try {
-            entries = listing.list(folder.path());
+            entries = list(folder.path());
         } catch (IOException failure) {
             return Rest.of(new CapturedFile(folder.path(), name, FileKind.UNREADABLE, 0, SystemReason.of(failure)), 1);
         }
         if (entries.isEmpty()) {
             return Rest.of(new CapturedFile(folder.path(), name, FileKind.FOREIGN, 0, "empty folder"), 1);
         }
-        List<CapturedFile> files = entries.stream().map(entry -> entry.type() == Type.FOLDER
-            ? new CapturedFile(entry.path(), join(name, shown(entry)), FileKind.FOREIGN, 0,
-                "folder in " + FileNames.METADATA_FOLDER + ": not entered; give it as a PATH to read it")
-            : file(entry, name, true)).toList();
+        List<CapturedFile> files = new ArrayList<>();
+        for (Entry entry : entries) {
+            if (entry.type() != Type.FOLDER) {
+                files.addAll(fileOrArchive(entry, name, true, depth + 1).files());
+                continue;
+            }
+            CapturedFile inner = new CapturedFile(entry.path(), join(name, shown(entry)), FileKind.FOREIGN, 0,
+                "folder in " + FileNames.METADATA_FOLDER + ": not entered; give it as a PATH to read it");
+            files.add(inner);
+            if (holdsCopy(entry)) {
+                notRead(inner, inner.note());
+            }
+        }
         return new Rest(files, files.size());
+    }
+
+    /** A look into a folder that is not listed: a node's folder can be named like a partition's. */
+    private static boolean holdsCopy(Entry folder) {
+        return Stream.of(FileNames.METADATA_FOLDER, "meta.properties", "quorum-state")
+            .anyMatch(name -> Files.exists(folder.path().resolve(name), LinkOption.NOFOLLOW_LINKS));
+    }
+
+    private Rest fileOrArchive(Entry entry, String parentName, boolean amongLogFiles, int depth) {
+        CapturedFile file = file(entry, parentName, amongLogFiles);
+        if (entry.type() == Type.LINK && FileNames.isArchive(shown(entry))) {
+            // A folder of links to archives is one way to name them.
+            return depth == 0 && Files.isRegularFile(entry.path()) ? archive(file, depth)
+                : notRead(file, FileKind.SYMBOLIC_LINK.description() + "; give the archive as a PATH");
+        }
+        boolean unknown = file.kind() == FileKind.FOREIGN || file.kind() == FileKind.ALMOST || file.kind() == FileKind.TEMPORARY;
+        return entry.type() == Type.FILE && unknown ? archive(file, depth) : Rest.of(file, 1);
+    }
+
+    private Rest archive(CapturedFile file, int depth) {
+        Optional<Path> contents;
+        try {
+            contents = path.unpacker().open(file.path(), file.ownName());
+        } catch (IOException refused) {
+            Rest rest = notRead(file, refused.getMessage());
+            // A packed segment also tells its own log directory that records are missing.
+            return file.kind() == FileKind.ALMOST ? Rest.of(file, 1) : rest;
+        }
+        if (contents.isEmpty()) {
+            return Rest.of(file, 1);
+        }
+        int before = directories.size();
+        openArchives++;
+        Rest inside = folder(contents.get(), file.name(), file.ownName(), depth + 1);
+        openArchives--;
+        List<CapturedFile> files = new ArrayList<>();
+        files.add(file.as(file.kind() == FileKind.ALMOST ? FileKind.ALMOST : FileKind.FOREIGN,
+            directories.size() > before ? "archive: unpacked and read" : "archive that adds no log directory"));
+        for (CapturedFile rest : inside.files()) {
+            if (rest.kind() == FileKind.UNREADABLE) {
+                unread.add(rest);
+            } else if (!rest.path().equals(contents.get())) {
+                // Kafka's files in an archive are not those of the log directory in which the archive lies.
+                boolean kept = EnumSet.of(FileKind.FOREIGN, FileKind.ALMOST, FileKind.SYMBOLIC_LINK).contains(rest.kind());
+                files.add(kept ? rest : rest.as(FileKind.FOREIGN, "in no log directory of its archive"));
+            }
+        }
+        return new Rest(files, 1);
     }
 
     private Rest member(Entry entry, String parentName, int depth, Role parent) {
         String own = shown(entry);
         String name = join(parentName, own);
         if (entry.type() != Type.FOLDER) {
-            return Rest.of(file(entry, parentName, parent == Role.LOG_DIRECTORY), 1);
+            return fileOrArchive(entry, parentName, parent == Role.LOG_DIRECTORY, depth);
         }
-        if (parent != Role.PLAIN && FileNames.isTopicFolder(own)) {
+        if (parent != Role.PLAIN && FileNames.isTopicFolder(own) && !FileNames.isLikeMetadataFolder(own) && !holdsCopy(entry)) {
             FileNames.Named named = FileNames.topicFolder(own);
             return Rest.of(new CapturedFile(entry.path(), name, named.kind(), 0, named.note()), 1);
         }
@@ -197,7 +300,7 @@ final class FolderWalk {
                 if (entry.type() != Type.FILE) {
                     continue;
                 }
-                switch (FileNames.file(name, false).kind()) {
+                switch (FileNames.file(FileNames.original(name), false).kind()) {
                     case META_PROPERTIES, BOOTSTRAP_CHECKPOINT -> {
                         return LOG_DIRECTORY;
                     }
@@ -212,7 +315,7 @@ final class FolderWalk {
                 return LOG_DIRECTORY;
             }
             if (segment) {
-                return FileNames.isTopicFolder(own) ? TOPIC : LOG_DIRECTORY;
+                return FileNames.isTopicFolder(own) && !FileNames.isLikeMetadataFolder(own) ? TOPIC : LOG_DIRECTORY;
             }
             return broker ? BROKER : PLAIN;
         }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -29,8 +28,7 @@ import java.util.stream.IntStream;
  * @param problem why it cannot be read; empty if it can
  */
 record GivenPath(Path real, Path as, String own, String name, boolean folder, long length, String problem,
-    UnaryOperator<String> shown) {
-    private static final Pattern ARCHIVE_ENDING = Pattern.compile("(?<=.)(?i:\\.zip|\\.tar|\\.tgz|\\.tar\\.gz)$");
+    UnaryOperator<String> shown, Unpacker unpacker, boolean unpacked) {
     /** If PATHs have the same last part, up to this many folders above it are added to tell them apart. */
     private static final int MOST_PARENTS = 16;
 
@@ -45,15 +43,17 @@ record GivenPath(Path real, Path as, String own, String name, boolean folder, lo
 
     private static GivenPath look(CaptureFinder.Given given, String name) {
         List<String> last = lastNames(given.as(), 1);
-        String own = last.isEmpty() ? "capture" : given.isUnpacked() ? ARCHIVE_ENDING.matcher(last.get(0)).replaceFirst("")
-            : last.get(0);
+        String own = last.isEmpty() ? "capture"
+            : given.isUnpacked() ? FileNames.ARCHIVE_ENDING.matcher(last.get(0)).replaceFirst("") : last.get(0);
         try {
             Path real = given.path().toRealPath();
             BasicFileAttributes found = Files.readAttributes(real, BasicFileAttributes.class);
             String problem = found.isDirectory() || found.isRegularFile() ? "" : "neither a file nor a folder";
-            return new GivenPath(real, given.as(), own, name, found.isDirectory(), found.size(), problem, given.shown());
+            return new GivenPath(real, given.as(), own, name, found.isDirectory(), found.size(), problem, given.shown(),
+                given.unpacker(), given.isUnpacked());
         } catch (IOException failure) {
-            return new GivenPath(given.path(), given.as(), own, name, false, 0, SystemReason.of(failure), given.shown());
+            return new GivenPath(given.path(), given.as(), own, name, false, 0, SystemReason.of(failure), given.shown(),
+                given.unpacker(), given.isUnpacked());
         }
     }
 

@@ -22,10 +22,10 @@ final class Misplaced {
 
     /**
      * @param files all files of a log directory that has a {@code __cluster_metadata-0}
-     * @param name  name of the log directory, empty if it is the only PATH
+     * @param name  name of that folder in reports
      */
     static List<CapturedFile> sortOut(List<CapturedFile> files, String name) {
-        String inside = (name.isEmpty() ? "" : name + "/") + FileNames.METADATA_FOLDER + "/";
+        String inside = name + "/";
         Set<FileKind> inPlace = files.stream().filter(f -> rightPlace(f, inside)).map(CapturedFile::kind)
             .collect(Collectors.toSet());
         return files.stream().map(file -> {

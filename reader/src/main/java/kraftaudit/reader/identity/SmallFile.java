@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.identity.FileReading.Kind;
@@ -67,7 +68,19 @@ final class SmallFile {
         if (bytes.length > LONGEST) {
             return notRead(file, "at most " + LONGEST + " bytes", "a longer file");
         }
-        SmallFile small = new SmallFile(bytes);
+        FileReading<T> asItIs = decode(file, new SmallFile(bytes), decoder);
+        Optional<ByteOrderMark> mark = ByteOrderMark.of(bytes);
+        if (mark.isEmpty() || asItIs.oddities().isEmpty()) {
+            return asItIs;
+        }
+        SmallFile text = new SmallFile(ByteOrderMark.decode(bytes).getBytes(StandardCharsets.UTF_8));
+        text.wrong("", "plain UTF-8", (mark.get() == ByteOrderMark.UTF_8 ? "a byte order mark" : "UTF-16")
+            + ", as from PowerShell or an editor; Kafka cannot use that, so check the file on the node");
+        FileReading<T> asText = decode(file, text, decoder);
+        return asText.value().isPresent() ? asText : asItIs;
+    }
+
+    private static <T> FileReading<T> decode(CapturedFile file, SmallFile small, Decoder<T> decoder) {
         try {
             T value = decoder.decode(small);
             return new FileReading<>(file, Optional.of(value), small.oddities, new TreeMap<>(small.says));
