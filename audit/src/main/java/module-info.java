@@ -28,6 +28,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.files to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.cli to info.picocli;
+    opens kraftaudit.audit.typed to info.picocli;
 
     uses kraftaudit.audit.cli.Window;
 }

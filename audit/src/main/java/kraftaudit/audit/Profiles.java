@@ -18,6 +18,7 @@ import kraftaudit.reader.record.Profile;
 
 /** Profiles of KIP-1262: the built-in ones, and those in the user's files. */
 public final class Profiles {
+    private static final int LONGEST = 1 << 20;
     private static final Set<String> KEYS = Set.of("name", "apiKey", "firstLevel", "schema", "provisional");
     // Kafka's own message definitions have comments. An object mapper can read them too, but starting it takes a third of a
     // short run.
@@ -48,7 +49,7 @@ public final class Profiles {
      */
     public static Profile find(String nameOrFile) throws BadProfile {
         for (Profile profile : BUILT_IN) {
-            if (profile.name().equals(nameOrFile)) {
+            if (profile.name().equalsIgnoreCase(nameOrFile)) {
                 return profile.byChoice();
             }
         }
@@ -61,6 +62,9 @@ public final class Profiles {
         if (!Files.isRegularFile(file)) {
             throw new BadProfile("no profile or file " + nameOrFile + "; built in are "
                 + String.join(", ", BUILT_IN.stream().map(Profile::name).toList()));
+        }
+        if (file.toFile().length() > LONGEST) {
+            throw new BadProfile(nameOrFile + ": more than " + LONGEST + " bytes, the limit for a profile");
         }
         try (JsonParser parser = JSON.createParser(Files.readAllBytes(file))) {
             return parse(nameOrFile, document(parser)).byChoice();

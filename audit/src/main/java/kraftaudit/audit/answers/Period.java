@@ -1,6 +1,7 @@
 package kraftaudit.audit.answers;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.CaptureHistory;
@@ -27,8 +28,24 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
             time.isEmpty() ? time : OptionalLong.of(time.getAsLong() + moment.unit().toMillis()));
     }
 
-    /** From one moment to another, by default from the beginning and to the end. */
+    /** From one moment to another, by default from the beginning and to the end. A time of day takes its day from the other. */
     public static Period between(Optional<Moment> since, Optional<Moment> until, CaptureHistory history) throws IOException {
+        Optional<Moment> first = since.map(moment -> moment.in(history));
+        Optional<Moment> last = until.map(moment -> moment.in(history));
+        Optional<LogSpan> span = first.isPresent() && last.isPresent() ? LogSpan.of(history) : Optional.empty();
+        if (span.isPresent() && first.get() instanceof Moment.Clock clock) {
+            Instant from = last.get() instanceof Moment.Clock to ? span.get().since(clock, to)
+                : last.get() instanceof Moment.Time to ? clock.lastUpTo(to.time().plus(to.unit()).minusNanos(1))
+                : span.get().place(clock);
+            first = Optional.of(new Moment.Time(from, clock.unit()));
+        }
+        if (span.isPresent() && first.get() instanceof Moment.Time from && last.get() instanceof Moment.Clock clock) {
+            last = Optional.of(new Moment.Time(LogSpan.until(from.time(), clock), clock.unit()));
+        }
+        return dated(first, last, history);
+    }
+
+    private static Period dated(Optional<Moment> since, Optional<Moment> until, CaptureHistory history) throws IOException {
         OptionalLong timeFrom = since.isPresent() ? since.get().time(history) : OptionalLong.of(0);
         // "--until 02:25" takes in that minute, as "--at 02:25" does.
         boolean lasts = until.filter(moment -> moment instanceof Moment.Clock || moment instanceof Moment.Time).isPresent();

@@ -103,6 +103,6 @@ public final class ChangeWords {
     /** A value as text: times are shown as times, not in milliseconds. */
     static String shown(String attribute, Value value) {
         return value instanceof Value.Number time && attribute.endsWith("Timestamp")
-            ? Times.iso(time.number()).orElse(value.toString()) : value.toString();
+            ? Times.local(time.number()).orElse(value.toString()) : value.toString();
     }
 }

@@ -62,7 +62,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
         groups++;
         LoggedChange first = group.first();
         Origin at = first.change().at();
-        Optional<String> time = at.checkpoint() ? Optional.empty() : Times.iso(at.timestamp());
+        Optional<String> time = at.checkpoint() ? Optional.empty() : Times.local(at.timestamp());
         Page page = new Page(style);
         String date = time.map(iso -> iso.substring(0, DATE)).orElse(day);
         if (!date.equals(day)) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -71,9 +72,10 @@ public final class MissingLog {
             if (to.isPresent() && from.orElse(0) >= to.getAsLong()) {
                 sentences.add("This period ends before it begins.");
             } else if (to.isPresent() && to.getAsLong() <= begins) {
-                sentences.add("The log begins at " + OutageText.time(begins) + ", which is later.");
+                sentences.add("The log begins at " + OutageText.time(begins) + ", which is later. " + LogSpan.covered(cluster));
             } else if (to.orElse(0) - SECOND > ends && to.getAsLong() < Long.MAX_VALUE || from.orElse(0) > ends) {
-                sentences.add("The log ends at " + OutageText.time(ends) + ": what happened later is not in these copies.");
+                sentences.add("The log ends at " + OutageText.time(ends) + ": what happened later is not in these copies. "
+                    + LogSpan.covered(cluster));
             }
         }
         return sentences;

@@ -1,8 +1,10 @@
 package kraftaudit.audit.changes;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -34,5 +36,15 @@ public final class NothingFits {
                 + "are not in the log.");
         }
         return sentences;
+    }
+
+    /**
+     * A sentence for each filter that names nothing at any time of the capture, with the nearest names. An ACL for every
+     * resource or user fits any name, a mistyped one too, and so does not count.
+     *
+     * @throws IOException when a file cannot be read any more
+     */
+    public static List<String> inCapture(CaptureInput capture, Wanted wanted) throws IOException {
+        return new UnknownNames(wanted).search(capture);
     }
 }

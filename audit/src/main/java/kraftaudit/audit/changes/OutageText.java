@@ -16,7 +16,6 @@ import kraftaudit.replay.state.Origin;
 /** Outages for people: partitions with one fate are one paragraph, below a sentence about the worst time. */
 public final class OutageText implements Consumer<Outage> {
     private static final int NAMED = 8;
-    private static final int SECONDS = "2026-12-01T02:13:07".length();
 
     /** Partitions without a leader before those that lack replicas. */
     private static final Comparator<Map.Entry<Fate, List<String>>> ORDER =
@@ -92,7 +91,7 @@ public final class OutageText implements Consumer<Outage> {
 
     /** Such as {@code 2026-12-01 02:13:07Z}. */
     public static String time(long timestamp) {
-        return Times.iso(timestamp).map(iso -> iso.substring(0, SECONDS).replace('T', ' ') + "Z").orElse("unknown time");
+        return Times.second(timestamp);
     }
 
     /** The time of day, where the date was told already. */

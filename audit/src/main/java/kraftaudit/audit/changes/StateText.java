@@ -124,7 +124,7 @@ public final class StateText {
     private List<String> row(Entity entity, Origin origin, String value) {
         Status status = origin.checkpoint() ? Status.PROVEN : cluster.status(origin.offset(), origin.epoch());
         return List.of(origin.checkpoint() ? "before " + (origin.offset() + 1) : Long.toString(origin.offset()),
-            origin.checkpoint() ? "" : Times.iso(origin.timestamp()).orElse("no time"), entity.name(),
+            origin.checkpoint() ? "" : Times.local(origin.timestamp()).orElse("no time"), entity.name(),
             value + (status == Status.PROVEN ? "" : " (" + status + ")"));
     }
 }

@@ -29,6 +29,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
     private static final String PREFIXED = " (prefixed)";
     /** Compiled once, since each pattern is compared with everything in a cluster. */
     private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
+    private static final String USER = "User:";
     private static final String ANYBODY = "User:*";
 
     public Wanted {
@@ -57,20 +58,26 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
     }
 
     private boolean wants(Entity entity, Function<String, Value> value) {
-        return (kinds.isEmpty() || kinds.contains(entity.kind())) && (name.isEmpty() || isNamed(entity, name.get()))
+        return (kinds.isEmpty() || kinds.contains(entity.kind())) && (name.isEmpty() || isNamed(entity, name.get())
+            || entity.kind() == Kind.ACL && applies(thing(entity), name.get()))
             && (broker.isEmpty() || concernsBroker(entity, value, broker.getAsInt()))
-            && (principal.isEmpty() || concernsPrincipal(entity, value, principal.get()));
+            && (principal.isEmpty() || concernsPrincipal(entity, value, principal.get())
+            || entity.kind() == Kind.ACL && value.apply(ANYBODY).isGiven());
     }
 
-    private static boolean isNamed(Entity entity, String glob) {
+    /** The name without the type of the resource. */
+    static String thing(Entity entity) {
+        return entity.name().substring(entity.name().indexOf(' ') + 1);
+    }
+
+    static boolean isNamed(Entity entity, String glob) {
         if (entity.kind() == Kind.PARTITION && !canBegin(glob, entity.topic().name())) {
             return false;
         }
         Pattern pattern = PATTERNS.computeIfAbsent(glob, Wanted::pattern);
         String whole = entity.name();
-        String thing = whole.substring(whole.indexOf(' ') + 1);
-        return Stream.of(whole, thing, entity.topic().name()).anyMatch(called -> pattern.matcher(called).matches())
-            || entity.kind() == Kind.ACL && applies(thing, glob)
+        return Stream.of(whole, thing(entity), entity.topic().name()).anyMatch(called -> pattern.matcher(called).matches())
+            || entity.kind() == Kind.ACL && thing(entity).equals(glob + PREFIXED)
             || entity.kind() == Kind.QUOTA && Stream.of(whole.split(", "))
             .anyMatch(part -> pattern.matcher(part.substring(part.indexOf(' ') + 1)).matches());
     }
@@ -100,7 +107,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         return Pattern.compile(pattern.toString(), Pattern.DOTALL);
     }
 
-    private static boolean concernsBroker(Entity entity, Function<String, Value> value, int id) {
+    static boolean concernsBroker(Entity entity, Function<String, Value> value, int id) {
         return switch (entity.kind()) {
             case BROKER -> entity.name().equals(Integer.toString(id));
             case CONFIG -> entity.name().equals("broker " + id);
@@ -110,11 +117,11 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         };
     }
 
-    private static boolean concernsPrincipal(Entity entity, Function<String, Value> value, String given) {
+    static boolean concernsPrincipal(Entity entity, Function<String, Value> value, String given) {
         String name = given.substring(given.indexOf(':') + 1);
-        String whole = given.contains(":") ? given : "User:" + given;
+        String whole = given.contains(":") && !given.regionMatches(true, 0, USER, 0, USER.length()) ? given : USER + name;
         return switch (entity.kind()) {
-            case ACL -> Stream.of(whole, ANYBODY).anyMatch(principal -> value.apply(principal).isGiven());
+            case ACL -> value.apply(whole).isGiven() || value.apply(given).isGiven();
             case USER -> entity.name().equals(name);
             case QUOTA -> (", " + entity.name() + ", ").contains(", user " + name + ", ");
             case TOKEN -> Stream.of("owner", "requester", "renewers")

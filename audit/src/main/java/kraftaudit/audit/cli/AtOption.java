@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.changes.MissingLog;
+import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
 
@@ -16,11 +17,15 @@ final class AtOption {
         description = "the answer at one moment: " + Moment.HELP)
     private Optional<Moment> at = Optional.empty();
 
-    /** Sentences about a time that the logs do not reach; none if all is well. */
+    /** Sentences about a time that the logs do not reach, or an offset at which the voters change; none if all is well. */
     List<String> outside(List<CaptureHistory> clusters) throws IOException {
         List<String> sentences = new ArrayList<>();
         for (CaptureHistory cluster : at.isPresent() ? clusters : List.<CaptureHistory>of()) {
             OptionalLong time = at.get().time(cluster);
+            if (at.get().in(cluster) instanceof Moment.Offset given && cluster.main().stream()
+                .flatMap(main -> main.spans().stream()).anyMatch(span -> span.from() == given.offset() + 1)) {
+                MomentNotes.leavesOut(given, cluster).ifPresent(sentences::add);
+            }
             sentences.addAll(MissingLog.outside(cluster, OptionalLong.empty(),
                 time.isEmpty() ? time : OptionalLong.of(time.getAsLong() + 1)));
         }
@@ -36,12 +41,14 @@ final class AtOption {
         if (at.isEmpty()) {
             return OptionalLong.empty();
         }
-        if (at.get() instanceof Moment.Offset given) {
-            if (given.offset() > highest) {
-                throw new WrongUsage("--at: " + given.offset() + " is beyond every copy; the highest high watermark here is "
-                    + highest);
-            }
-            return OptionalLong.of(given.offset());
+        long asked = at.get() instanceof Moment.Offset given ? given.offset()
+            : at.get() instanceof Moment.AtRecord record ? record.offset() + 1
+            : at.get() instanceof Moment.OffsetOrTime number && number.offset() <= highest ? number.offset() : -1;
+        if (asked > highest) {
+            throw new WrongUsage("--at: " + asked + " is beyond every copy; the highest high watermark here is " + highest);
+        }
+        if (asked >= 0) {
+            return OptionalLong.of(asked);
         }
         List<CaptureHistory> logs = clusters.stream().filter(cluster -> cluster.main().isPresent()).toList();
         if (logs.size() != 1) {

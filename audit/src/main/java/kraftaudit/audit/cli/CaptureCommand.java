@@ -1,14 +1,18 @@
 package kraftaudit.audit.cli;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
+import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
@@ -99,8 +103,25 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
                 tellOfMissing(Rules.unread(capture).stream().toList());
             }
             int code = answer(capture);
+            tellOfMissing(aboutOptions(capture));
             return code != ExitCode.FAULT && lacksEveryLog(capture.clusters()) ? ExitCode.INPUT : code;
         }
+    }
+
+    /** Moments and filters that name nothing in the capture. They are told last, so that a long answer does not hide them. */
+    private List<String> aboutOptions(CaptureInput capture) throws IOException {
+        spec.commandLine().getOut().flush();
+        List<Object> mixins = spec.mixins().values().stream().map(CommandSpec::userObject).toList();
+        List<String> sentences = new ArrayList<>();
+        for (CaptureHistory cluster : capture.clusters()) {
+            sentences.addAll(MomentNotes.of(spec, cluster, mixins.stream().anyMatch(PeriodOptions.class::isInstance)));
+        }
+        for (Object mixin : mixins) {
+            if (mixin instanceof WantedOptions options && !output.quiet()) {
+                sentences.addAll(NothingFits.inCapture(capture, options.wanted()));
+            }
+        }
+        return sentences;
     }
 
     /** Whether logs should be here, but no record could be read. The answer then rests on little more than file names. */

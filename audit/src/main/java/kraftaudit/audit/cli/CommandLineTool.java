@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.io.BufferedOutputStream;
 import java.io.File;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
@@ -12,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.answers.Zone;
 import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.OutputRefused;
@@ -27,9 +28,11 @@ import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.typed.ArgumentFiles;
+import kraftaudit.audit.typed.ZoneOption;
 import kraftaudit.reader.NothingFound;
-import picocli.CommandLine.Command;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /** The command line, which can run inside any process. */
 public final class CommandLineTool {
@@ -79,7 +82,7 @@ public final class CommandLineTool {
         footer = {"", "kraft-audit COMMAND --help shows the options of a command, with examples.", "",
         "A PATH is a log directory, a __cluster_metadata-0, a folder that holds several captured log",
         "directories at any depth, a single segment or checkpoint, or an archive of these.",
-        "Times are UTC. One without a date, such as 02:13, is the one nearest to the end of the log.", "",
+        "Times are UTC unless --zone is given. One without a date, such as 02:13, is the last in the log.", "",
             "Exit codes: 0 nothing at or above --fail-on, 1 findings, 2 wrong usage,",
             "3 input unreadable or nothing found, 70 the tool's own fault.", "",
             "An argument @FILE stands for the arguments in that file; write a PATH that begins with @ as ./@x.", "",
@@ -119,15 +122,15 @@ public final class CommandLineTool {
     /** @param bytes the stream below {@code out} */
     private static int run(String[] given, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal) {
         int code;
-        String[] args = withoutHelpCommand(given);
         try {
-            Optional<String> folder = Stream.of(args).filter(CommandLineTool::isFolderOfArguments).findFirst();
-            code = folder.isPresent() ? usage(err, folder.get() + ": this is a folder, not a file with arguments; write a PATH "
-                + "that begins with @ as ./" + folder.get())
-                : isUsual(args) ? alone(args[0], out, bytes, err, terminal).execute(Arrays.copyOfRange(args, 1, args.length))
-                : commandLine(List.of(args), out, bytes, err, terminal).execute(args);
+            String[] args = withoutHelpCommand(ArgumentFiles.expand(given));
+            code = Zone.within(ZoneOption.given(args), () ->
+                isUsual(args) ? alone(args[0], out, bytes, err, terminal).execute(Arrays.copyOfRange(args, 1, args.length))
+                : commandLine(List.of(args), out, bytes, err, terminal).execute(args));
+        } catch (IOException argumentFile) {
+            code = usage(err, argumentFile.getMessage());
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError fault) {
-            code = fault(err, fault, List.of(args).contains("--verbose"));
+            code = fault(err, fault, List.of(given).contains("--verbose"));
         }
         err.flush();
         out.flush();
@@ -144,9 +147,7 @@ public final class CommandLineTool {
     private static CommandLine commandLine(List<String> args, PrintWriter out, OutputStream bytes, PrintWriter err,
         Terminal terminal) {
         CommandLine root = new CommandLine(new Root());
-        // An argument file can name any command.
-        boolean files = args.stream().anyMatch(arg -> arg.startsWith("@"));
-        String wanted = files ? "" : args.stream().filter(COMMANDS::containsKey).findFirst().orElse("");
+        String wanted = args.stream().filter(COMMANDS::containsKey).findFirst().orElse("");
         boolean help = args.stream().takeWhile(arg -> !COMMANDS.containsKey(arg))
             .anyMatch(arg -> arg.equals("--help") || arg.equals("-h"));
         for (String name : COMMANDS.keySet()) {
@@ -173,7 +174,7 @@ public final class CommandLineTool {
             return false;
         }
         for (String arg : args) {
-            if (arg.startsWith("@") || arg.equals("--help") || arg.equals("-h")) {
+            if (arg.equals("--help") || arg.equals("-h")) {
                 return false;
             }
         }
@@ -191,13 +192,13 @@ public final class CommandLineTool {
 
     private static CommandLine answering(CommandLine line, PrintWriter out, PrintWriter err) {
         return line.setOut(out).setErr(err).setUsageHelpWidth(Style.WIDTH).setCaseInsensitiveEnumValuesAllowed(true)
-            .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+            .setExpandAtFiles(false).setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
             .setParameterExceptionHandler((wrong, given) -> usage(err, message(wrong)))
             .setExecutionExceptionHandler((thrown, command, parsed) ->
             thrown(err, thrown, command.getCommand() instanceof OutputOptions.Has has && has.output().verbose()))
             .setExecutionStrategy(parsed -> !isRoot(parsed.commandSpec().commandLine()) || parsed.hasSubcommand()
             || parsed.isUsageHelpRequested() || parsed.isVersionHelpRequested()
-                ? new CommandLine.RunLast().execute(parsed)
+                ? Zone.within(ZoneOption.shown(parsed), () -> new CommandLine.RunLast().execute(parsed))
                 : usage(err, "a command is missing: " + String.join(", ", COMMANDS.keySet()) + " (--help tells more)"));
     }
 
@@ -246,11 +247,6 @@ public final class CommandLineTool {
     private static String[] withoutHelpCommand(String[] args) {
         boolean help = args.length > 0 && args[0].equals("help");
         return help ? Stream.concat(Stream.of(args).skip(1), Stream.of("--help")).toArray(String[]::new) : args;
-    }
-
-    /** Whether picocli would take this for a file with arguments and fail to read it. */
-    private static boolean isFolderOfArguments(String arg) {
-        return arg.length() > 1 && arg.startsWith("@") && !arg.startsWith("@@") && new File(arg.substring(1)).isDirectory();
     }
 
     /** A command line with every command, for the man page and for completion. */

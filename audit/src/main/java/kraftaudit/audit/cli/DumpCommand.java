@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.dump.Dump;
 import kraftaudit.audit.dump.DumpOptions;
 import kraftaudit.audit.dump.Look;
@@ -18,9 +20,11 @@ import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.shell.Formats;
+import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,10 +56,12 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--from", paramLabel = "OFFSET", description = "first offset; earlier batches are skipped")
+    @Option(names = "--from", paramLabel = "OFFSET", converter = MomentConverter.OffsetOnly.class,
+        description = "first offset; earlier batches are skipped")
     private long from;
 
-    @Option(names = "--to", paramLabel = "OFFSET", description = "last offset, inclusive")
+    @Option(names = "--to", paramLabel = "OFFSET", converter = MomentConverter.OffsetOnly.class,
+        description = "last offset, inclusive")
     private Optional<Long> to = Optional.empty();
 
     @Option(names = "--epoch", paramLabel = "N", split = ",", description = "only batches of these epochs")
@@ -117,6 +123,8 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
         PathsAndLocator given = PathsAndLocator.of(input.paths());
         try (Archives archives = input.archives()) {
             Capture capture = CaptureFinder.findAny(archives.given(given.paths()));
+            capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE && !output.quiet()).forEach(file ->
+                CommandLineTool.problem(spec.commandLine().getErr(), "Not read: " + file.name() + " (" + file.note() + ")."));
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
             List<CaptureHistory> clusters = status || committed || offsets.isEmpty()
@@ -160,7 +168,7 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
     }
 
     private int dump(Capture capture, Optional<Locator> place, Optional<Look> look, List<CaptureHistory> clusters,
-        Pipe.Settings settings, Period part) throws WrongUsage, OutputFailed {
+        Pipe.Settings settings, Period part) throws WrongUsage, OutputFailed, IOException {
         boolean times = part.timeFrom().isPresent();
         DumpOptions options = new DumpOptions(DumpOptions.Format.valueOf(format.format().name()), output.csvRaw(),
             output.colour(), Math.max(from, times ? 0 : part.from()),
@@ -176,6 +184,9 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
                 CommandLineTool.problem(spec.commandLine().getErr(),
                     place.map(DumpCommand::named).map(text -> text + ": nothing is there")
                         .orElse("no records match these options"));
+                if (period.isGiven()) {
+                    tellOfPeriod(Pipe.load(capture, settings, Pipe.Progress.NONE).clusters(), part);
+                }
             }
             return done.problems().isEmpty() ? ExitCode.NOTHING : ExitCode.INPUT;
         } catch (OutputFailed failed) {
@@ -183,6 +194,14 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
                 return ExitCode.NOTHING;
             }
             throw failed;
+        }
+    }
+
+    private void tellOfPeriod(List<CaptureHistory> clusters, Period part) throws IOException {
+        for (CaptureHistory cluster : clusters) {
+            Stream.concat(MomentNotes.of(spec, cluster, true).stream(),
+                MissingLog.outside(cluster, part.timeFrom(), part.timeTo()).stream())
+                .forEach(sentence -> CommandLineTool.problem(spec.commandLine().getErr(), sentence));
         }
     }
 }

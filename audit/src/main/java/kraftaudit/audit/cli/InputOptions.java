@@ -137,7 +137,7 @@ final class InputOptions {
         public ReplayOptions.OperatorWatermark convert(String value) {
             String[] parts = value.split("@", -1);
             try {
-                long watermark = Long.parseLong(parts[0]);
+                long watermark = Long.parseLong(MomentConverter.OffsetOnly.plain(parts[0]));
                 OptionalInt epoch = parts.length == 2 ? OptionalInt.of(Integer.parseInt(parts[1])) : OptionalInt.empty();
                 if (parts.length <= 2 && watermark >= 1 && epoch.orElse(0) >= 0) {
                     return new ReplayOptions.OperatorWatermark(watermark, epoch);

@@ -1,7 +1,9 @@
 package kraftaudit.audit.cli;
 
+import java.time.ZoneId;
 import java.util.Locale;
 import kraftaudit.audit.report.Style;
+import kraftaudit.audit.typed.ZoneOption;
 import picocli.CommandLine.Option;
 
 /** The output options of every command. */
@@ -27,6 +29,11 @@ final class OutputOptions {
     @Option(names = "--color", paramLabel = "WHEN", defaultValue = "auto",
         description = "${COMPLETION-CANDIDATES}; auto uses colours on a terminal, unless NO_COLOR is set")
     private Colour colour;
+
+    @Option(names = ZoneOption.NAME, paramLabel = "ZONE", converter = ZoneOption.class,
+        description = "read and show times in this zone, such as Europe/Berlin, +01:00 or local; only text shows it, other "
+            + "formats and files stay in UTC")
+    private ZoneId zone;
 
     @Option(names = {"-q", "--quiet"}, description = "only errors on stderr: no progress, no advice")
     private boolean quiet;

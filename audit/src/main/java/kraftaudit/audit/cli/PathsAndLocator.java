@@ -20,7 +20,7 @@ record PathsAndLocator(List<Path> paths, Optional<Locator> locator) {
 
     /** {@code 54} and {@code offset=54} mean this offset in every copy. */
     private static Optional<Locator> offset(String text) {
-        String digits = text.startsWith("offset=") ? text.substring("offset=".length()) : text;
+        String digits = MomentConverter.OffsetOnly.plain(text.replaceFirst("^offset=", ""));
         return digits.matches("[0-9]{1,18}") ? Optional.of(Locator.offset("", Long.parseLong(digits))) : Optional.empty();
     }
 

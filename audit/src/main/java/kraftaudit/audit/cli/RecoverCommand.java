@@ -19,6 +19,7 @@ import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.typed.CopyName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -60,7 +61,7 @@ final class RecoverCommand extends CaptureCommand {
         description = "${COMPLETION-CANDIDATES} (default text); json is the plan as data, with every command")
     private Format format;
 
-    @Option(names = "--from", paramLabel = "COPY", description = "begin with this copy, such as node2, instead of the best one")
+    @Option(names = "--from", paramLabel = "COPY", description = "begin with this copy (node2, or its path), not the best one")
     private Optional<String> from = Optional.empty();
 
     @Option(names = "--accept-loss", description = "write even if committed records are or may be lost")
@@ -123,7 +124,8 @@ final class RecoverCommand extends CaptureCommand {
             throw new WrongUsage("the PATHs hold copies of " + capture.clusters().size() + " clusters; give those of one");
         }
         RecoveryPlan made = Planner.plan(capture, capture.clusters().get(0),
-            new Request(wanted, from, dynamic, margin, System.currentTimeMillis(), Request::randomId));
+            new Request(wanted, from.map(text -> CopyName.of(text, capture.clusters().get(0))),
+                dynamic, margin, System.currentTimeMillis(), Request::randomId));
         boolean write = writing.isPresent() && (made.loss().none() || acceptLoss);
         if (write) {
             RecoveredFolders.write(writing.get(), made);

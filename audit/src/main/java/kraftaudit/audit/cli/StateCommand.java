@@ -18,6 +18,7 @@ import kraftaudit.audit.changes.StateText;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Change;
@@ -94,6 +95,7 @@ final class StateCommand extends CaptureCommand {
         Page page = new Page(output().style()).line(0, 2, Words.cluster(cluster) + " at high watermark " + fold.position()
             + (time.isEmpty() ? "" : ", " + OutageText.time(time.getAsLong())));
         missing.forEach(sentence -> page.line(0, 2, sentence));
+        MomentNotes.leavesOut(at, cluster).ifPresent(sentence -> page.line(0, 2, sentence));
         out.print(page);
         if (!new StateText(cluster, out::print, output().style(), details).write(fold.state(), shown)) {
             Page nothing = new Page(output().style()).line(0, 2, fold.isComplete()

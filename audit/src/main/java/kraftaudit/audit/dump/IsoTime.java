@@ -2,7 +2,9 @@ package kraftaudit.audit.dump;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.answers.Zone;
 import kraftaudit.audit.report.Times;
 
 /** Formats times like {@link Times#iso} but creates no object for each: neighbouring batches are mostly from the same day. */
@@ -16,6 +18,7 @@ final class IsoTime {
     private static final long DAY = 86_400;
 
     private final byte[] text = "0000-00-00T00:00:00.000Z".getBytes(StandardCharsets.US_ASCII);
+    private final boolean utc = Zone.current().equals(ZoneOffset.UTC);
     private long shown = -1;
     private long second = -1;
     private long day = -1;
@@ -36,9 +39,9 @@ final class IsoTime {
         return text;
     }
 
-    /** Like {@link #of}, but in words if the timestamp is not a time. */
+    /** Like {@link #of}, but in the zone of the run, and in words if the timestamp is not a time. */
     byte[] shown(long timestamp) {
-        byte[] iso = of(timestamp);
+        byte[] iso = utc ? of(timestamp) : Times.local(timestamp).orElse("").getBytes(StandardCharsets.US_ASCII);
         return iso.length > 0 ? iso : timestamp == -1 ? NO_TIME : OUT_OF_RANGE;
     }
 

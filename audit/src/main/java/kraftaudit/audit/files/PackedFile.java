@@ -60,7 +60,7 @@ final class PackedFile implements AutoCloseable {
 
     static void unpack(Path file, UnpackedFolder target) throws ArchiveRefused {
         try (PackedFile packed = new PackedFile(file)) {
-            packed.unpack(packed.open().orElseThrow(packed::noArchive), target);
+            packed.unpack(packed.format(), target);
             target.finish();
         } catch (IOException failure) {
             throw new ArchiveRefused(TransitDamage.signs(file).map(TransitDamage::description)
@@ -78,6 +78,14 @@ final class PackedFile implements AutoCloseable {
             case SEVEN_Z -> SevenZipEntries.unpack(wrapped ? target.spool(in) : file, target);
             default -> throw new ArchiveRefused(packing.isCompression()
                 ? "compressed more than " + MOST_LAYERS + " times; unpack it first" : "a RAR archive; unpack it first");
+        }
+    }
+
+    private Packing format() throws ArchiveRefused, IOException {
+        try {
+            return open().orElseThrow(this::noArchive);
+        } catch (IOException failure) {
+            throw new IOException("cannot be unpacked: " + ArchiveRefused.reason(failure), failure);
         }
     }
 

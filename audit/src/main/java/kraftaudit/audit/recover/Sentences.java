@@ -26,7 +26,7 @@ public final class Sentences {
             .formatted(ids(ids))
             + " from the log of %s%s up to offset %d (epoch %d%s). ".formatted(source.copy(), source.chosen() ? ", as you chose,"
             : "",
-                source.endOffset(), source.lastEpoch(), Times.iso(source.timestamp()).map(time -> ", " + time).orElse(""))
+                source.endOffset(), source.lastEpoch(), Times.local(source.timestamp()).map(time -> ", " + time).orElse(""))
             + releases(plan);
     }
 
@@ -103,7 +103,7 @@ public final class Sentences {
             lines.add("""
                 PERHAPS LOST: what was changed after %s. There is no sound copy of %s %s, and without %s nobody can say
                 whether more was committed. If a disk of %s can still be read, copy it and run `recover` again.""".formatted(
-                Times.iso(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
+                Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
                 ids(loss.unseen().stream().map(Voter::id).toList()), one ? "it" : "them", one ? "it" : "theirs"));
         }
         if (lines.size() == before) {
@@ -138,7 +138,7 @@ public final class Sentences {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("offset", "time", "committed", "lost change"));
         loss.changes().stream().limit(most).forEach(change -> rows.add(List.of(Long.toString(change.offset()),
-            Times.iso(change.timestamp()).orElse(""), change.status() == Status.PROVEN ? "yes" : "perhaps", change.what())));
+            Times.local(change.timestamp()).orElse(""), change.status() == Status.PROVEN ? "yes" : "perhaps", change.what())));
         long left = loss.changes().size() + loss.more() - rows.size() + 1;
         if (left > 0) {
             rows.add(List.of("", "", "", "and " + left + " more; `kraft-audit changes --since " + loss.changes().get(0).offset()

@@ -179,7 +179,7 @@ public final class TimelineText {
         boolean cluster = happening.lane().group() == Group.CLUSTER && !happening.lane().name().startsWith("broker ");
         String lane = cluster ? "cluster" : happening.lane().copy().isEmpty() ? happening.lane().name() : happening.lane().copy();
         String status = item.status().map(s -> ", " + s).orElse("");
-        return List.of(item.isPlaced() ? Long.toString(item.offsetFrom()) : "", Times.iso(item.timestampFrom()).orElse(""),
+        return List.of(item.isPlaced() ? Long.toString(item.offsetFrom()) : "", Times.local(item.timestampFrom()).orElse(""),
             happening.lane().group() == Group.FINDINGS ? item.kind().words() : lane,
             item.label() + status + (item.kind().isFinding() && !item.locator().isEmpty() ? ", " + item.locator().text() : ""));
     }

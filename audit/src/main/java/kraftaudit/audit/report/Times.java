@@ -1,11 +1,12 @@
 package kraftaudit.audit.report;
 
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.When;
 
-/** Times as reports print them: UTC with milliseconds. */
+/** Times as reports print them: {@code iso} in UTC for programs, all others in the zone of the run for people. */
 public final class Times {
     private static final long DAY = 86_400_000;
 
@@ -14,17 +15,17 @@ public final class Times {
 
     /** Such as {@code 2023-11-14T22:13:20.000Z}; empty for -1 (none) and for times outside of 1970 to 9999. */
     public static Optional<String> iso(long timestamp) {
-        return timestamp < 0 || timestamp > When.LAST ? Optional.empty() : Optional.of(written(timestamp));
+        return timestamp < 0 || timestamp > When.LAST ? Optional.empty() : Optional.of(written(timestamp, "Z"));
     }
 
     /** Written by hand: reports have thousands of times, and setting up a formatter takes as long as a short report. */
-    private static String written(long timestamp) {
-        int ms = (int) (timestamp % DAY);
-        StringBuilder text = new StringBuilder(24).append(LocalDate.ofEpochDay(timestamp / DAY)).append('T');
+    private static String written(long timestamp, String zone) {
+        int ms = (int) Math.floorMod(timestamp, DAY);
+        StringBuilder text = new StringBuilder(24).append(LocalDate.ofEpochDay(Math.floorDiv(timestamp, DAY))).append('T');
         digits(text, ms / 3_600_000, 2).append(':');
         digits(text, ms / 60_000 % 60, 2).append(':');
         digits(text, ms / 1000 % 60, 2).append('.');
-        return digits(text, ms % 1000, 3).append('Z').toString();
+        return digits(text, ms % 1000, 3).append(zone).toString();
     }
 
     private static StringBuilder digits(StringBuilder text, int number, int width) {
@@ -61,6 +62,28 @@ public final class Times {
 
     /** The time for text reports, {@code no time} for -1, or the raw number marked as out of range. */
     public static String shown(long timestamp) {
-        return timestamp == -1 ? "no time" : iso(timestamp).orElse(timestamp + " ms (out of range)");
+        return timestamp == -1 ? "no time" : local(timestamp).orElse(timestamp + " ms (out of range)");
+    }
+
+    /** Like {@link #iso(long)}, in the zone of the run: {@code 2023-11-14T23:13:20.000+01:00}. */
+    public static Optional<String> local(long timestamp) {
+        ZoneOffset offset = When.offset(timestamp);
+        return timestamp < 0 || timestamp > When.LAST ? Optional.empty()
+            : Optional.of(written(timestamp + 1000L * offset.getTotalSeconds(), offset.getId()));
+    }
+
+    /** As {@link #local(long)}. */
+    public static Optional<String> local(OptionalLong timestamp) {
+        return timestamp.isPresent() ? local(timestamp.getAsLong()) : Optional.empty();
+    }
+
+    /** Such as {@code 2023-11-14 22:13:20Z}, or {@code unknown time}. */
+    public static String second(long timestamp) {
+        return timestamp < 0 || timestamp > When.LAST ? "unknown time" : When.text(timestamp);
+    }
+
+    /** Such as {@code 22:13:20Z}, or {@code unknown time}. */
+    public static String clock(long timestamp) {
+        return second(timestamp).replaceFirst("^[0-9+-]+ ", "");
     }
 }

@@ -83,14 +83,11 @@ class ArchivePathsTest {
         List<String> before = temporary();
         Path zip = Files.write(folder.resolve("bad.zip"),
             new ArchiveWriter().file("node1/__cluster_metadata-0/00000000000000000000.log", "x")
-            .file("../out", "x").zip());
-        assertEquals(new Ran(3, "", "kraft-audit: " + zip + ": entry ../out: leads out of the archive\n"),
+            .file("node1", "x").zip());
+        assertEquals(new Ran(3, "", "kraft-audit: " + zip + ": entry node1: a second entry with this name\n"),
             Ran.run("audit", zip.toString()));
-        Path link = Files.write(folder.resolve("bad.tar"), new ArchiveWriter().link("node1", "/etc").tar());
-        assertEquals(new Ran(3, "", "kraft-audit: " + link + ": entry node1: a symbolic link\n"),
-            Ran.run("voters", link.toString()));
         Path none = Files.write(folder.resolve("none.zip"), new byte[] {1, 2, 3});
-        assertEquals(new Ran(3, "", "kraft-audit: " + none + ": not a zip, tar or tar.gz\n"),
+        assertEquals(new Ran(3, "", "kraft-audit: " + none + ": not a zip, 7z or tar\n"),
             Ran.run("timeline", none.toString()));
         Path foreign = Files.write(folder.resolve("foreign.zip"), new ArchiveWriter().file("readme", "x").zip());
         Ran nothing = Ran.run("audit", foreign.toString());
@@ -98,7 +95,6 @@ class ArchivePathsTest {
         assertTrue(nothing.err().startsWith("kraft-audit: " + foreign + ": no KRaft log directory"), nothing.err());
         assertFalse(nothing.err().contains("kraft-audit-"), nothing.err());
         assertEquals(before, temporary());
-        assertFalse(Files.exists(folder.resolveSibling("out")));
     }
 
     @Test
@@ -116,12 +112,12 @@ class ArchivePathsTest {
             }
         }
         assertTrue(Ran.run("audit", "--archive-max-bytes", Long.toString(length - 1), zip).err()
-            .endsWith("unpacks to more than " + (length - 1) + " bytes\n"));
+            .endsWith("unpacks to more than " + (length - 1) + " bytes; --archive-max-bytes raises the limit\n"));
         assertTrue(Ran.run("audit", "--archive-max-bytes", Long.toString(length), zip).code() <= 1);
         assertTrue(Ran.run("audit", "--archive-max-entries", Long.toString(files), zip).err()
-            .endsWith("more than " + files + " entries\n"));
+            .endsWith("more than " + files + " entries; --archive-max-entries raises the limit\n"));
         assertTrue(Ran.run("audit", "--archive-max-ratio", "1", zip).err()
-            .endsWith("unpacks to more than 1 times its own length\n"));
+            .endsWith("unpacks to more than 1 times its own length; --archive-max-ratio raises the limit\n"));
         assertTrue(Ran.run("audit", "--archive-max-ratio", "5000", "--archive-max-bytes", "1g", "--archive-max-entries=9999", zip)
             .code() <= 1);
     }

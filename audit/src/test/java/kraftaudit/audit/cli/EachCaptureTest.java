@@ -53,7 +53,7 @@ class EachCaptureTest {
             }
         }
         Files.write(captures.resolve("f.tar.gz"), writer.tarGz());
-        Files.write(captures.resolve("g-bomb.zip"), new ArchiveWriter().file("../out", "x").zip());
+        Files.write(captures.resolve("g-bomb.zip"), new ArchiveWriter().file("d/".repeat(65) + "x", "x").zip());
         Files.createDirectories(captures.resolve("h-empty"));
         Files.writeString(Files.createDirectories(captures.resolve("i-foreign")).resolve("notes.txt"), "x");
         Files.writeString(captures.resolve("readme.txt"), "no capture");
@@ -78,7 +78,7 @@ class EachCaptureTest {
             assertEquals(1, count(ran, String.format("c%03d ", i)), ran.out());
         }
         assertEquals(2, count(ran, "d-two/"));
-        assertTrue(ran.out().contains("g-bomb.zip: ") && ran.flat().contains("entry ../out: leads out of the archive"),
+        assertTrue(ran.out().contains("g-bomb.zip: ") && ran.flat().contains("more than 64 folders deep"),
             ran.out());
         assertTrue(ran.flat().contains("h-empty: empty folder") && ran.flat().contains("no KRaft log directory"), ran.out());
         assertFalse(ran.out().contains("readme.txt"), ran.out());

@@ -48,6 +48,11 @@ public final class ArchiveWriter {
         return this;
     }
 
+    public ArchiveWriter hardLink(String name, String target) {
+        entries.add(new Entry(name, TarConstants.LF_LINK, target, new byte[0]));
+        return this;
+    }
+
     ArchiveWriter special(String name, byte type) {
         entries.add(new Entry(name, type, "target", new byte[0]));
         return this;

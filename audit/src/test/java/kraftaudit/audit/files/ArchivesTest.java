@@ -3,6 +3,7 @@ package kraftaudit.audit.files;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,14 +23,12 @@ import java.util.stream.Stream;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.written.Samples;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchivesTest {
@@ -132,18 +131,6 @@ class ArchivesTest {
     }
 
     @Test
-    void archivesInsideAreNotOpened() throws Exception {
-        byte[] inner = new ArchiveWriter().file(SEGMENT, "x").zip();
-        Path zip = write("o.zip", new ArchiveWriter().file("node1/" + SEGMENT, "x").file("inner.zip", inner).zip());
-        try (Archives archives = new Archives(ArchiveLimits.DEFAULT, temporary())) {
-            Capture capture = CaptureFinder.findGiven(List.of(archives.unpack(zip)));
-            assertEquals(List.of("node1"), capture.directories().stream().map(LogDirectory::label).toList());
-            assertEquals(FileKind.FOREIGN, capture.others().get(0).kind());
-            assertTrue(capture.others().get(0).note().startsWith("archive: not opened"));
-        }
-    }
-
-    @Test
     void theTemporaryFolderIsItsOwnersAloneAndKeepsTimes() throws Exception {
         Path tar = write("t.tar", new ArchiveWriter().file("node1/" + SEGMENT, "x").tar());
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT, temporary())) {
@@ -161,57 +148,40 @@ class ArchivesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        ../evil                    | entry ../evil: leads out of the archive
-        node1/../../evil           | entry node1/../../evil: leads out of the archive
-        node1/..                   | entry node1/..: leads out of the archive
-        /etc/evil                  | entry /etc/evil: an absolute path
-        C:/evil                    | entry C:/evil: an absolute path
-        c:evil                     | entry c:evil: an absolute path
-        """)
-    void namesThatLeadElsewhere(String name, String message) throws IOException {
-        ArchiveWriter writer = new ArchiveWriter().file("node1/" + SEGMENT, "x").file(name, "evil");
-        assertEquals(message, refusal("e.zip", writer.zip(), SMALL));
-        assertEquals(message, refusal("e.zip", writer.tar(), SMALL));
-        assertEquals(message, refusal("e.zip", writer.tarGz(), SMALL));
-        ArchiveWriter folders = new ArchiveWriter().folder(name + "/");
-        assertTrue(refusal("e.zip", folders.zip(), SMALL).startsWith("entry " + name + "/: "));
-        assertTrue(refusal("e.zip", folders.tar(), SMALL).startsWith("entry " + name + "/: "));
-    }
-
-    @Test
-    void backslashes() throws IOException {
-        assertEquals("entry ../evil: leads out of the archive",
-            refusal("e.zip", new ArchiveWriter().file("..\\evil", "x").zip(), SMALL));
-        assertEquals("entry a/../../evil: leads out of the archive",
-            refusal("e.zip", new ArchiveWriter().file("a/..\\..\\evil", "x").zip(), SMALL));
-        assertEquals("entry C:/evil: an absolute path", refusal("e.zip", new ArchiveWriter().file("C:\\evil", "x").zip(), SMALL));
-        assertEquals("entry //server/share/x: an absolute path",
-            refusal("e.zip", new ArchiveWriter().file("\\\\server\\share\\x", "x").zip(), SMALL));
-        assertEquals("entry ..\\evil: a name with a backslash",
-            refusal("e.tar", new ArchiveWriter().file("..\\evil", "x").tar(), SMALL));
-    }
-
-    @Test
-    void linksAndDevices() throws IOException {
-        assertEquals("entry node1/link: a symbolic link",
-            refusal("l.zip", new ArchiveWriter().link("node1/link", "/etc/passwd").zip(), SMALL));
-        assertEquals("entry node1/link: a symbolic link",
-            refusal("l.tar", new ArchiveWriter().link("node1/link", "/etc/passwd").tar(), SMALL));
-        assertEquals("entry hard: a hard link",
-            refusal("l.tar", new ArchiveWriter().special("hard", TarConstants.LF_LINK).tar(), SMALL));
-        for (byte type : new byte[] {TarConstants.LF_CHR, TarConstants.LF_BLK, TarConstants.LF_FIFO}) {
-            assertEquals("entry dev/x: a device or pipe",
-                refusal("l.tar.gz", new ArchiveWriter().special("dev/x", type).tarGz(), SMALL));
+    @ValueSource(strings = {"../x", "../../../x", "node1/../../x", "/x", "//x", "C:/x", "C:\\x", "..\\x", "a/..\\..\\x"})
+    void noNameLeadsOutOfTheFolder(String name) throws Exception {
+        ArchiveWriter writer = new ArchiveWriter().file(name, "text");
+        for (byte[] bytes : List.of(writer.zip(), writer.tar(), writer.tarGz())) {
+            try (Archives archives = new Archives(SMALL, temporary())) {
+                assertEquals(List.of("x"), filesBelow(archives.unpack(write("e.zip", bytes)).path()));
+                assertEquals(2, filesBelow(folder).size());
+            }
         }
-        assertEquals("entry pipe: neither a file nor a folder",
-            refusal("l.zip", new ArchiveWriter().special("pipe", TarConstants.LF_FIFO).zip(), SMALL));
+    }
+
+    @Test
+    void nothingIsReadOrWrittenThroughALink() throws Exception {
+        Path outside = Files.createDirectory(folder.resolve("outside"));
+        Path secret = Files.writeString(outside.resolve("secret"), "secret");
+        ArchiveWriter writer = new ArchiveWriter().file("node1/" + SEGMENT, "x").link("node1/meta.properties", secret.toString())
+            .link("door", outside.toString()).file("door/planted", "x").hardLink("hard", secret.toString())
+            .special("pipe", TarConstants.LF_FIFO);
+        for (byte[] bytes : List.of(writer.zip(), writer.tar())) {
+            try (Archives archives = new Archives(SMALL, temporary())) {
+                CaptureFinder.Given given = archives.unpack(write("l.zip", bytes));
+                assertTrue(names(CaptureFinder.findGiven(List.of(given))).contains("SYMBOLIC_LINK node1/meta.properties 0"));
+                for (String name : filesBelow(given.path())) {
+                    assertNotEquals("secret", Files.readString(given.path().resolve(name)), name);
+                }
+                assertEquals(List.of("secret"), filesBelow(outside));
+            }
+        }
     }
 
     @Test
     void twoEntriesForOnePlace() throws IOException {
-        for (String second : List.of("node1/a", "node1//a", "./node1/./a")) {
-            ArchiveWriter writer = new ArchiveWriter().file("node1/a", "x").file(second, "y");
+        for (String second : List.of("node1/quorum-state", "node1//quorum-state", "./node1/./quorum-state")) {
+            ArchiveWriter writer = new ArchiveWriter().file("node1/quorum-state", "x").file(second, "y");
             assertEquals("entry " + second + ": a second entry with this name", refusal("d.zip", writer.zip(), SMALL));
             assertEquals("entry " + second + ": a second entry with this name", refusal("d.tar", writer.tar(), SMALL));
         }
@@ -229,25 +199,27 @@ class ArchivesTest {
         for (int i = 0; i < SMALL.entries(); i++) {
             many.file("node1/" + i, "x");
         }
-        String tooMany = "entry node1/19: more than 20 entries";
+        String tooMany = "entry node1/19: more than 20 entries; --archive-max-entries raises the limit";
         assertEquals(tooMany, refusal("m.tar", many.tar(), SMALL));
-        assertEquals("more than 20 entries",
+        assertEquals("more than 20 entries; --archive-max-entries raises the limit",
             refusal("m.zip", new ArchiveWriter().file("a", "x").file("b", "x").zip(), new ArchiveLimits(1, 9, 9, 9))
             .replace("more than 1 entries", "more than 20 entries"), "counted before the directory is read");
         ArchiveWriter zeros = new ArchiveWriter().file("a", new byte[40_000]).file("b", new byte[40_000]);
-        assertEquals("entry b: the archive unpacks to more than 10 times its own length",
+        assertEquals("entry b: the archive unpacks to more than 10 times its own length; --archive-max-ratio raises the limit",
             refusal("z.zip", zeros.zip(), SMALL));
-        assertEquals("entry b: the archive unpacks to more than 10 times its own length",
+        assertEquals("entry b: the archive unpacks to more than 10 times its own length; --archive-max-ratio raises the limit",
             refusal("z.tar.gz", zeros.tarGz(), SMALL));
         byte[] noise = new byte[60_000];
         new Random(1).nextBytes(noise);
         ArchiveWriter large = new ArchiveWriter().file("a", noise).file("b", noise);
-        assertEquals("entry b: the archive unpacks to more than 100000 bytes", refusal("n.zip", large.zip(), SMALL));
-        assertEquals("entry b: the archive unpacks to more than 100000 bytes", refusal("n.tar", large.tar(), SMALL));
+        assertEquals("entry b: the archive unpacks to more than 100000 bytes; --archive-max-bytes raises the limit",
+            refusal("n.zip", large.zip(), SMALL));
+        assertEquals("entry b: the archive unpacks to more than 100000 bytes; --archive-max-bytes raises the limit",
+            refusal("n.tar", large.tar(), SMALL));
         assertTrue(refusal("deep.tar", new ArchiveWriter().file("d/".repeat(65) + "x", "x").tar(), ArchiveLimits.DEFAULT)
             .endsWith("more than 64 folders deep"));
         assertTrue(refusal("long.tar", new ArchiveWriter().longName(5000).file("a", "x").tar(), SMALL)
-            .endsWith("a name of 5000 characters"));
+            .endsWith("a name of more than 4096 characters"));
         assertTrue(refusal("head.tar.gz", new ArchiveWriter().longName(2_000_000).file("a", "x").tarGz(), SMALL)
             .endsWith("headers of more than 1048576 bytes"));
     }
@@ -265,14 +237,14 @@ class ArchivesTest {
 
     @Test
     void damagedAndOtherFiles() throws IOException {
-        assertEquals("not a zip, tar or tar.gz",
+        assertEquals("not a zip, 7z or tar",
             refusal("x.zip", "no archive".getBytes(StandardCharsets.US_ASCII), SMALL));
-        assertEquals("not a zip, tar or tar.gz", refusal("x.zip", new byte[0], SMALL));
+        assertTrue(refusal("x.zip", new byte[0], SMALL).startsWith("an empty file"));
         assertEquals("an archive without entries", refusal("x.zip", new ArchiveWriter().zip(), SMALL));
         assertEquals("an archive without entries", refusal("x.tar", new ArchiveWriter().tar(), SMALL));
         byte[] segment = Files.readAllBytes(Samples.folder("reconfiguration").resolve("node1").resolve(SEGMENT));
         assertTrue(refusal("00000000000000000000.log.gz", ArchiveWriter.gzip(segment), SMALL)
-            .startsWith("not a tar, or damaged: "));
+            .startsWith("a compressed file, but not an archive"));
         byte[] tar = new ArchiveWriter().file("node1/a", "x").tar();
         tar[0] ^= 1;
         assertEquals("not a tar, or damaged: a header whose checksum does not match", refusal("x.tar", tar, SMALL));
@@ -306,12 +278,12 @@ class ArchivesTest {
         for (int at = whole.length - 8; at < whole.length; at++) {
             byte[] flipped = whole.clone();
             flipped[at] ^= 4;
-            assertTrue(refusal("x.tgz", flipped, SMALL).startsWith("damaged in or after entry node1/" + SEGMENT + ": "));
+            assertTrue(refusal("x.tgz", flipped, SMALL).startsWith("cannot be unpacked: "));
             assertTrue(refusal("x.tgz", Arrays.copyOf(whole, at), SMALL)
-                .startsWith("damaged in or after entry node1/" + SEGMENT + ": "));
+                .startsWith("cannot be unpacked: "));
         }
         for (String garbage : List.of("x", "garbage", "\0\0x", "\u001f", "PK\3\4")) {
-            assertEquals("damaged in or after entry node1/" + SEGMENT + ": unexpected bytes after the end of the gzip data",
+            assertEquals("cannot be unpacked: unexpected bytes after the end of the gzip data",
                 refusal("x.tgz", joined(whole, garbage.getBytes(StandardCharsets.ISO_8859_1)), SMALL));
         }
         byte[] tar = new ArchiveWriter().file("node1/" + SEGMENT, "0123456789".repeat(300)).tar();

@@ -12,8 +12,8 @@ import kraftaudit.reader.capture.CapturedFile;
  * What a small text file says. If there is no value, the first oddity says why, with {@link Kind#UNREADABLE} or
  * {@link Kind#NOT_READ}. No other oddity has these kinds.
  *
- * @param value     what Kafka itself would read from the file; empty if Kafka refuses it. Text after a byte order mark
- *                  is read all the same, with an oddity
+ * @param value     what Kafka itself would read from the file; empty if Kafka refuses it. UTF-16 comes from copying, so
+ *                  such a file is read as the text that it was, with an oddity
  * @param oddities  what is unusual about it
  * @param says      fields and their text, as far as they can be told apart, sorted by field. Only for display, so that a
  *                  refused file still shows what it holds

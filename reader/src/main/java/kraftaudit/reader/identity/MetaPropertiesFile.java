@@ -33,6 +33,8 @@ final class MetaPropertiesFile {
     private static final String BROKER_ID = "broker.id";
     private static final String DIRECTORY_ID = "directory.id";
     private static final List<String> KEYS = List.of(VERSION, NODE_ID, BROKER_ID, CLUSTER_ID, DIRECTORY_ID);
+    /** The UTF-8 byte order mark, read as Latin-1. */
+    private static final String MARK = "\u00ef\u00bb\u00bf";
 
     private final SmallFile file;
     private final Loaded loaded;
@@ -76,6 +78,8 @@ final class MetaPropertiesFile {
         repeatedKeys();
         if (version == 0) {
             versionZero(nodeId);
+        } else {
+            markedKey().ifPresent(key -> file.wrong(key, key, "a byte order mark before it, which makes it another key"));
         }
         clusterId.ifPresent(this::checkClusterId);
         Map<String, String> properties = new TreeMap<>();
@@ -143,6 +147,10 @@ final class MetaPropertiesFile {
         String nodeIdOfKRaft = loaded.getProperty(NODE_ID);
         if (file.isEmptyOrZeros()) {
             file.wrong("", "version, node.id and cluster.id", file.content());
+        } else if (markedKey().isPresent()) {
+            String key = markedKey().get();
+            file.odd(Kind.WRONG, OptionalInt.of(1), key, key,
+                "a byte order mark before it, which makes it another key: Kafka reads version 0");
         } else if (nodeId.isEmpty()) {
             file.odd(Kind.WRONG, line(VERSION), VERSION, "1, which has the node id in node.id",
                 (loaded.containsKey(VERSION) ? "0" : "no such key, so 0")
@@ -151,6 +159,10 @@ final class MetaPropertiesFile {
             file.odd(Kind.WRONG, line(NODE_ID), NODE_ID, "no such key in version 0, or " + nodeId.getAsInt() + " as in broker.id",
                 nodeIdOfKRaft);
         }
+    }
+
+    private Optional<String> markedKey() {
+        return KEYS.stream().filter(key -> loaded.containsKey(MARK + key)).findFirst();
     }
 
     private void checkClusterId(String clusterId) {

@@ -74,7 +74,7 @@ final class QuorumStateFile {
     }
 
     private static String notJson(SmallFile file, String line) {
-        String bytes = file.startsWithByteOrderMark() ? file.content() + " that begin with a byte order mark" : file.content();
+        String bytes = file.content();
         return file.isEmptyOrZeros() || line.isEmpty() ? bytes : bytes + ": " + line;
     }
 

@@ -68,16 +68,12 @@ final class SmallFile {
         if (bytes.length > LONGEST) {
             return notRead(file, "at most " + LONGEST + " bytes", "a longer file");
         }
-        FileReading<T> asItIs = decode(file, new SmallFile(bytes), decoder);
-        Optional<ByteOrderMark> mark = ByteOrderMark.of(bytes);
-        if (mark.isEmpty() || asItIs.oddities().isEmpty()) {
-            return asItIs;
+        if (ByteOrderMark.of(bytes).orElse(ByteOrderMark.UTF_8) == ByteOrderMark.UTF_8) {
+            return decode(file, new SmallFile(bytes), decoder);
         }
         SmallFile text = new SmallFile(ByteOrderMark.decode(bytes).getBytes(StandardCharsets.UTF_8));
-        text.wrong("", "plain UTF-8", (mark.get() == ByteOrderMark.UTF_8 ? "a byte order mark" : "UTF-16")
-            + ", as from PowerShell or an editor; Kafka cannot use that, so check the file on the node");
-        FileReading<T> asText = decode(file, text, decoder);
-        return asText.value().isPresent() ? asText : asItIs;
+        text.wrong("", "UTF-8", "UTF-16, as > writes it in PowerShell; Kafka cannot read that, so check the file on the node");
+        return decode(file, text, decoder);
     }
 
     private static <T> FileReading<T> decode(CapturedFile file, SmallFile small, Decoder<T> decoder) {
@@ -85,7 +81,9 @@ final class SmallFile {
             T value = decoder.decode(small);
             return new FileReading<>(file, Optional.of(value), small.oddities, new TreeMap<>(small.says));
         } catch (Refused refused) {
-            small.oddities.add(0, refused.oddity);
+            Oddity why = refused.oddity;
+            small.oddities.add(0, ByteOrderMark.of(small.bytes).isEmpty() ? why : new Oddity(why.kind(), why.line(), why.field(),
+                why.expected(), why.found() + "; the file begins with a byte order mark, as some editors write it"));
             return new FileReading<>(file, Optional.empty(), small.oddities, new TreeMap<>(small.says));
         }
     }
@@ -110,10 +108,6 @@ final class SmallFile {
 
     boolean isEmptyOrZeros() {
         return bytes.length == 0 || content().endsWith(" 00");
-    }
-
-    boolean startsWithByteOrderMark() {
-        return bytes.length >= 3 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb && bytes[2] == (byte) 0xbf;
     }
 
     /**

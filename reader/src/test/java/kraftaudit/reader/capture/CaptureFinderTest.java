@@ -115,9 +115,8 @@ class CaptureFinderTest {
         make("c/node1/" + LOG + SEGMENT, "c/" + deep + LOG + SEGMENT);
         Capture capture = find("c");
         assertEquals(List.of("node1"), labels(capture));
-        assertEquals(1, capture.others().size());
-        assertTrue(capture.others().get(0).note().endsWith(" 1 file")
-            || capture.others().get(0).note().endsWith("deep: not entered"));
+        assertEquals(List.of("more than 64 folders deep; give it as a PATH"),
+            capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE).map(CapturedFile::note).toList());
     }
 
     @Test
@@ -153,11 +152,7 @@ class CaptureFinderTest {
             + "directory) and 1 more",
             "empty: empty folder"), nothing("c", "empty"));
         make("z/incident.tar.gz", "z/notes.txt");
-        assertTrue(nothing("z").get(0)
-            .endsWith("; z/incident.tar.gz is an archive in it, which is read only if you give it as a PATH")
-            || nothing("z").get(0)
-            .endsWith("; incident.tar.gz is an archive in it, which is read only if you give it as a PATH"),
-            nothing("z").get(0));
+        assertTrue(nothing("z").get(0).contains("archive: not opened"), nothing("z").get(0));
         assertEquals(List.of("orders-0: directory of a topic partition: not opened, not judged: has segments but neither "
             + "quorum-state nor checkpoints"),
             nothing("orders-0"));

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.SnapshotPath;
 import org.apache.kafka.snapshot.Snapshots;
@@ -153,11 +155,11 @@ class FileNamesTest {
     }
 
     @Test
-    void packedFilesSayWhatToDo() {
-        assertEquals(new FileNames.Named(FileKind.FOREIGN, "archive: not opened within a folder; give it as a PATH"),
-            FileNames.file("c.TGZ", true));
-        assertEquals(new FileNames.Named(FileKind.FOREIGN, "archive of an unsupported format: unpack it first"),
-            FileNames.file("c.tar.zst", false));
+    void namesOfArchives() {
+        for (String name : List.of("c.TGZ", "c.tar.zst", "c.tar (1).gz", "c.7z", "c.tar.gz.gpg", "c.zip.crdownload")) {
+            assertEquals(new FileNames.Named(FileKind.FOREIGN, "archive: not opened"), FileNames.file(name, true));
+        }
+        assertEquals(List.of(), Stream.of("._c.tar", "c.tar.sha256", "server.log.gz").filter(FileNames::isArchive).toList());
     }
 
     @Test

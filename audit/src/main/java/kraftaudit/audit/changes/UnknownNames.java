@@ -1,0 +1,110 @@
+package kraftaudit.audit.changes;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.StateFold;
+
+/** Looks through a capture for what the filters name, until each is found. */
+final class UnknownNames {
+    private Optional<String> name;
+    private Optional<String> principal;
+    private OptionalInt broker;
+    private final Set<String> names = new HashSet<>();
+    private final Set<String> principals = new HashSet<>();
+    private final Set<String> brokers = new LinkedHashSet<>();
+    private boolean setting;
+
+    UnknownNames(Wanted wanted) {
+        name = wanted.name();
+        principal = wanted.principal();
+        broker = wanted.broker();
+    }
+
+    private boolean isDone() {
+        return name.isEmpty() && principal.isEmpty() && broker.isEmpty();
+    }
+
+    List<String> search(CaptureInput capture) throws IOException {
+        // Nearly every name is still there at the end, which a fold reaches from the last checkpoint.
+        for (boolean wholeLog : new boolean[] {false, true}) {
+            for (CaptureHistory cluster : capture.clusters()) {
+                for (Branch branch : cluster.branches()) {
+                    if (!isDone()) {
+                        search(capture, cluster, branch, wholeLog);
+                    }
+                }
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        name.ifPresent(given -> sentences.add("These copies know no topic or other resource '" + given + "'"
+            + (setting ? "; that is the key of a setting, which --kind config shows." : nearest(given, names))));
+        principal.ifPresent(given -> sentences.add("These copies know no principal '" + given + "'"
+            + nearest(given.substring(given.indexOf(':') + 1), principals)));
+        broker.ifPresent(id -> sentences.add("These copies know no broker " + id
+            + (brokers.isEmpty() ? "." : "; they know " + English.and(List.copyOf(brokers)) + ".")));
+        return sentences;
+    }
+
+    private static String nearest(String given, Set<String> known) {
+        String meant = Suggestions.didYouMean(given, known);
+        return meant.isEmpty() ? "." : meant;
+    }
+
+    private void search(CaptureInput capture, CaptureHistory cluster, Branch branch, boolean wholeLog) throws IOException {
+        boolean partitions = name.filter(glob -> glob.matches("(?s).*[-*?][0-9]*")).isPresent()
+            || wholeLog && (name.isPresent() || broker.isPresent());
+        try (StateFold fold = new StateFold(cluster, branch, capture.schemas(), capture.profile(), partitions)) {
+            Change.Listener listener = new Change.Listener() {
+                @Override
+                public void changed(Change change) {
+                    see(change.entity());
+                }
+
+                @Override
+                public void restored(Origin checkpoint) {
+                    fold.state().entities().forEach(UnknownNames.this::see);
+                }
+            };
+            fold.advance(branch.isMain() ? Moment.end(cluster) : branch.held().endOffset(),
+                wholeLog ? listener : Change.Listener.NONE);
+            fold.state().entities().forEach(this::see);
+        }
+    }
+
+    private void see(Entity entity) {
+        name = name.filter(glob -> !Wanted.isNamed(entity, glob));
+        principal = principal.filter(given -> !Wanted.concernsPrincipal(entity, entity::value, given));
+        if (broker.isPresent() && Wanted.concernsBroker(entity, entity::value, broker.getAsInt())) {
+            broker = OptionalInt.empty();
+        }
+        if (isDone() || entity.kind() == Kind.PARTITION) {
+            return;
+        }
+        names.add(Wanted.thing(entity));
+        switch (entity.kind()) {
+            case BROKER -> brokers.add(entity.name());
+            case USER -> principals.add(entity.name());
+            case ACL -> IntStream.range(0, entity.size()).mapToObj(entity::attribute)
+                .forEach(whole -> principals.add(whole.replaceFirst("^User:", "")));
+            case CONFIG -> setting |= name.filter(key -> entity.value(key).isGiven()).isPresent();
+            default -> { }
+        }
+    }
+}
