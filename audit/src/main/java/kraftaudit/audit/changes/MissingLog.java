@@ -72,10 +72,11 @@ public final class MissingLog {
             if (to.isPresent() && from.orElse(0) >= to.getAsLong()) {
                 sentences.add("This period ends before it begins.");
             } else if (to.isPresent() && to.getAsLong() <= begins) {
-                sentences.add("The log begins at " + OutageText.time(begins) + ", which is later. " + LogSpan.covered(cluster));
+                sentences.add("The log begins at " + OutageText.time(begins) + ", which is later.");
+                sentences.add(LogSpan.covered(cluster));
             } else if (to.orElse(0) - SECOND > ends && to.getAsLong() < Long.MAX_VALUE || from.orElse(0) > ends) {
-                sentences.add("The log ends at " + OutageText.time(ends) + ": what happened later is not in these copies. "
-                    + LogSpan.covered(cluster));
+                sentences.add("The log ends at " + OutageText.time(ends) + ": what happened later is not in these copies.");
+                sentences.add(LogSpan.covered(cluster));
             }
         }
         return sentences;

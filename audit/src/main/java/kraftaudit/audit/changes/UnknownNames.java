@@ -42,13 +42,10 @@ final class UnknownNames {
     }
 
     List<String> search(CaptureInput capture) throws IOException {
-        // Nearly every name is still there at the end, which a fold reaches from the last checkpoint.
-        for (boolean wholeLog : new boolean[] {false, true}) {
-            for (CaptureHistory cluster : capture.clusters()) {
-                for (Branch branch : cluster.branches()) {
-                    if (!isDone()) {
-                        search(capture, cluster, branch, wholeLog);
-                    }
+        for (CaptureHistory cluster : capture.clusters()) {
+            for (Branch branch : cluster.branches()) {
+                if (!isDone()) {
+                    search(capture, cluster, branch);
                 }
             }
         }
@@ -67,9 +64,9 @@ final class UnknownNames {
         return meant.isEmpty() ? "." : meant;
     }
 
-    private void search(CaptureInput capture, CaptureHistory cluster, Branch branch, boolean wholeLog) throws IOException {
-        boolean partitions = name.filter(glob -> glob.matches("(?s).*[-*?][0-9]*")).isPresent()
-            || wholeLog && (name.isPresent() || broker.isPresent());
+    private void search(CaptureInput capture, CaptureHistory cluster, Branch branch) throws IOException {
+        // Partitions take most of the time. Only they show a name like orders-3, or the id of a topic whose name is unknown.
+        boolean partitions = name.filter(glob -> glob.matches("(?s).*[-*?][0-9]*|.*[\\w-]{22}.*")).isPresent();
         try (StateFold fold = new StateFold(cluster, branch, capture.schemas(), capture.profile(), partitions)) {
             Change.Listener listener = new Change.Listener() {
                 @Override
@@ -82,9 +79,11 @@ final class UnknownNames {
                     fold.state().entities().forEach(UnknownNames.this::see);
                 }
             };
-            fold.advance(branch.isMain() ? Moment.end(cluster) : branch.held().endOffset(),
-                wholeLog ? listener : Change.Listener.NONE);
-            fold.state().entities().forEach(this::see);
+            // In a log that has lost its start, the state there already has nearly every name.
+            fold.advance(branch.held().startOffset(), listener);
+            if (!isDone()) {
+                fold.advance(branch.isMain() ? Moment.end(cluster) : branch.held().endOffset(), listener);
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package kraftaudit.audit.changes;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -125,8 +124,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
             case USER -> entity.name().equals(name);
             case QUOTA -> (", " + entity.name() + ", ").contains(", user " + name + ", ");
             case TOKEN -> Stream.of("owner", "requester", "renewers")
-                .anyMatch(role -> value.apply(role).toString().toLowerCase(Locale.ROOT)
-                .contains(whole.toLowerCase(Locale.ROOT)));
+                .anyMatch(role -> value.apply(role).toString().matches("(?s)(.*\\W)?" + Pattern.quote(whole) + "([,; \\]].*)?"));
             default -> false;
         };
     }

@@ -17,15 +17,11 @@ final class AtOption {
         description = "the answer at one moment: " + Moment.HELP)
     private Optional<Moment> at = Optional.empty();
 
-    /** Sentences about a time that the logs do not reach, or an offset at which the voters change; none if all is well. */
+    /** Sentences about a time that the logs do not reach; none if all is well. */
     List<String> outside(List<CaptureHistory> clusters) throws IOException {
         List<String> sentences = new ArrayList<>();
         for (CaptureHistory cluster : at.isPresent() ? clusters : List.<CaptureHistory>of()) {
             OptionalLong time = at.get().time(cluster);
-            if (at.get().in(cluster) instanceof Moment.Offset given && cluster.main().stream()
-                .flatMap(main -> main.spans().stream()).anyMatch(span -> span.from() == given.offset() + 1)) {
-                MomentNotes.leavesOut(given, cluster).ifPresent(sentences::add);
-            }
             sentences.addAll(MissingLog.outside(cluster, OptionalLong.empty(),
                 time.isEmpty() ? time : OptionalLong.of(time.getAsLong() + 1)));
         }
@@ -56,5 +52,12 @@ final class AtOption {
                 + " clusters are here, and each has its own clock; give an offset, or the copies of one cluster");
         }
         return OptionalLong.of(at.get().highWatermark(logs.get(0)));
+    }
+
+    /** A sentence if the voters change with the very record that a bare offset leaves out. */
+    List<String> beforeChange(List<CaptureHistory> clusters) {
+        return clusters.stream().flatMap(cluster -> at.filter(moment -> moment.in(cluster) instanceof Moment.Offset given
+            && cluster.main().stream().flatMap(main -> main.spans().stream()).anyMatch(span -> span.from() == given.offset() + 1))
+            .flatMap(moment -> MomentNotes.leavesOut(moment, cluster)).stream()).toList();
     }
 }

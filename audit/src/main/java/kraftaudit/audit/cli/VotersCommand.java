@@ -41,6 +41,7 @@ final class VotersCommand extends CaptureCommand {
             capture.clusters().stream().flatMap(c -> c.branches().stream()).flatMap(b -> b.spans().stream())
             .mapToLong(s -> s.to()).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
+        tellOfMissing(at.beforeChange(capture.clusters()));
         print(switch (format.format()) {
             case TEXT -> VotersText.render(capture, high, output().style());
             case CSV -> VotersCsv.render(capture, high, output().csvRaw());

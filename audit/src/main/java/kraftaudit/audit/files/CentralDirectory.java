@@ -24,7 +24,7 @@ final class CentralDirectory {
     static void check(Path archive, ArchiveLimits limits) throws IOException, ArchiveRefused {
         try (FileChannel channel = FileChannel.open(archive)) {
             if (!hasEnd(channel)) {
-                throw new ArchiveRefused("truncated: a zip ends with the list of its files, and this one does not");
+                throw new IOException("truncated: a zip ends with the list of its files, and this one does not");
             }
             if (channel.size() / HEADER_LENGTH > limits.entries() && headers(channel, limits.entries()) > limits.entries()) {
                 throw new ArchiveRefused(Budget.tooManyEntries(limits));

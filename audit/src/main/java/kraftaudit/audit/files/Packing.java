@@ -80,7 +80,7 @@ enum Packing {
     /** Whether these bytes were an archive before something saved them as text. */
     static boolean isRecoded(byte[] head) {
         String text = ByteOrderMark.of(head).isPresent() ? ByteOrderMark.decode(head) : "";
-        return text.contains("\0ustar") || text.matches("(?s)(PK\3\4|\037.\b|.7zXZ|\\(./..\0|7z..'\034|BZh.1AY).*");
+        return text.contains("\0ustar") || text.matches("(?s)(PK\3\4|\037.\b|.7zXZ|\\(./.*\0|7z..'\034|BZh.1AY).*");
     }
 
     /** KiB that a dictionary of xz or 7z may take. */

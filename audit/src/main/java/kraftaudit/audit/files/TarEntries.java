@@ -78,14 +78,14 @@ final class TarEntries {
         bounded.left = LONGEST_HEADERS;
         TarArchiveEntry entry = tar.getNextEntry();
         bounded.left = Long.MAX_VALUE;
+        if (entry != null && !entry.isCheckSumOK()) {
+            throw new IOException("a header whose checksum does not match");
+        }
         return entry;
     }
 
     private static void unpack(Tar tar, TarArchiveEntry entry, UnpackedFolder target) throws ArchiveRefused, IOException {
         String name = entry.getName();
-        if (!entry.isCheckSumOK()) {
-            throw new IOException("a header whose checksum does not match");
-        }
         if (entry.isSymbolicLink()) {
             target.omit(name, Unpacker.Omitted.LINK);
         } else if (entry.isLink()) {
