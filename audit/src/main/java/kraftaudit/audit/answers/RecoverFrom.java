@@ -19,6 +19,13 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
     /** Up to this many copies are named one by one; of more, only the number is shown. */
     private static final int NAMED = 4;
 
+    /** The answer for one of the histories of a capture. One that only replaced the real history points to that. */
+    public static RecoverFrom of(CaptureHistory history, Recovery recovery, List<CaptureHistory> all) {
+        return all.stream().flatMap(old -> Reformatted.of(old, history).stream()).findFirst()
+            .map(pair -> new RecoverFrom(Optional.of(pair.holder().id().name()), "NOT from this history, which began when the "
+                + "controllers were formatted again; stop the controllers now")).orElseGet(() -> of(history, recovery));
+    }
+
     /** The answer for a cluster. */
     public static RecoverFrom of(CaptureHistory history, Recovery recovery) {
         if (recovery.best().isEmpty()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.OutputFolder;
@@ -64,6 +65,10 @@ final class RecoverCommand extends CaptureCommand {
     @Option(names = "--from", paramLabel = "COPY", description = "begin with this copy (node2, or its path), not the best one")
     private Optional<String> from = Optional.empty();
 
+    @Option(names = "--before", paramLabel = "OFFSET", description = "keep only the log before the batch with this offset, such "
+        + "as that of a record that Kafka cannot replay")
+    private Optional<Long> before = Optional.empty();
+
     @Option(names = "--accept-loss", description = "write even if committed records are or may be lost")
     private boolean acceptLoss;
 
@@ -120,12 +125,13 @@ final class RecoverCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws Exception {
-        if (capture.clusters().size() != 1) {
-            throw new WrongUsage("the PATHs hold copies of " + capture.clusters().size() + " clusters; give those of one");
-        }
-        RecoveryPlan made = Planner.plan(capture, capture.clusters().get(0),
-            new Request(wanted, from.map(text -> CopyName.of(text, capture.clusters().get(0))),
-                dynamic, margin, System.currentTimeMillis(), Request::randomId));
+        Optional<String> copy = from.map(text -> {
+            List<String> names = capture.clusters().stream()
+                .flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream()).map(one -> one.id().name()).toList();
+            return names.size() == 1 ? names.get(0) : text;
+        });
+        RecoveryPlan made = Planner.plan(capture, new Request(wanted, copy, dynamic, margin, System.currentTimeMillis(),
+            Request::randomId, before.map(OptionalLong::of).orElse(OptionalLong.empty())));
         boolean write = writing.isPresent() && (made.loss().none() || acceptLoss);
         if (write) {
             RecoveredFolders.write(writing.get(), made);

@@ -10,13 +10,14 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.report.AnswersText;
-import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.ProofText;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.report.Words;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
@@ -33,23 +34,27 @@ public final class CompareText {
 
     /** All clusters, then cluster ids that several of them share. */
     public static void render(Page page, List<Comparison> clusters, List<Comparison.Unrelated> unrelated) {
+        List<CaptureHistory> all = clusters.stream().map(Comparison::cluster).toList();
+        Reformatted.among(all).forEach(pair -> page.line(0, 2, pair.advice()).blank());
         for (int i = 0; i < clusters.size(); i++) {
             if (i > 0) {
                 page.blank();
             }
-            cluster(page, clusters.get(i));
+            cluster(page, clusters.get(i), all);
         }
         unrelated.forEach(shared -> unrelated(page, shared));
     }
 
-    private static void cluster(Page page, Comparison comparison) {
+    private static void cluster(Page page, Comparison comparison, List<CaptureHistory> all) {
         CaptureHistory cluster = comparison.cluster();
         page.line(0, 2, Words.cluster(cluster) + ": "
             + English.count(cluster.copies().size(), "copy")
             + ", " + histories(cluster)
             + (cluster.conflict() ? ", and proofs that exclude each other" : ""));
-        AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery()));
-        RecoveryText.render(page, comparison);
+        AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), all));
+        if (all.stream().allMatch(old -> Reformatted.of(old, cluster).isEmpty())) {
+            RecoveryText.render(page, comparison);
+        }
         page.heading("Where the copies agree and part");
         if (cluster.copies().size() < 2) {
             page.line(2, 4, "only one copy: there is nothing to compare it with");

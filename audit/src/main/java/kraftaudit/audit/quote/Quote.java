@@ -41,7 +41,7 @@ public final class Quote {
             if (c == '\\' || c == ' ' && value.isEmpty()) {
                 value.append('\\');
             }
-            value.append(c >= ' ' && c <= '~' ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04x", (int) c));
+            value.append(c >= ' ' && c <= '~' ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04X", (int) c));
         }
         return value.toString();
     }

@@ -2,29 +2,29 @@ package kraftaudit.audit.recover;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.Guide.Kind;
 import kraftaudit.audit.recover.Guide.Part;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Node;
 import kraftaudit.reader.event.Endpoint;
 
-/**
- * Writes the steps. Every command can be pasted as it is; tests do that on real clusters. Commands that replace files are joined
- * with {@code &&}, so that nothing is copied into a folder that could not be moved away.
- */
+/** Writes the steps, by the role of each node. {@link Commands} has what they paste. */
 final class GuideBuilder {
-    static final String STOP = """
-        $KAFKA/bin/kafka-server-stop.sh
-        while ps ax | grep -q ' kafka\\.Kafk[a] '; do sleep 1; done    # until it has ended""";
-    private static final String START = "$KAFKA/bin/kafka-server-start.sh -daemon \"$CONFIG\"";
-    private static final String KEEP_LOG = "mkdir -p \"$OLD\" && mv \"$DATA/__cluster_metadata-0\" \"$OLD/\"";
-
     /** A process that is killed leaves what it wrote to the operating system. */
     private static final String KILL = "If that is too long, end the process with `kill -9`: nothing is lost, but it checks its "
         + "partitions when it starts again, which takes a while if they are large.";
+    private static final String LEFT_ASIDE = """
+        LEFT ASIDE means that another folder has the partition's name. If you want the stray one, move the other out of the log
+        directories and paste the block again.""";
+    private static final String EMPTY_BROKER = """
+        An empty broker fetches its partitions from the others. But where it was the last replica in sync, it leads with an
+        empty log, and THE OTHER REPLICAS DISCARD THEIR MESSAGES. `kraft-audit state --kind partition` shows who was in sync:
+        back up those partition folders on the other brokers before it starts.""";
 
     private final RecoveryPlan plan;
     private final List<Integer> voters;
@@ -32,8 +32,9 @@ final class GuideBuilder {
     private final List<Node> former;
     /** Brokers that are not controllers after the recovery. */
     private final List<Node> brokers;
-    /** Where the tools find the new quorum. */
-    private final String address;
+    /** Nodes that are controllers after the recovery, or must not start. */
+    private final List<Integer> controllers;
+    private final Commands commands;
     private final List<Guide.Step> steps = new ArrayList<>();
     private List<Part> parts = new ArrayList<>();
 
@@ -42,7 +43,9 @@ final class GuideBuilder {
         this.voters = plan.voters().stream().map(voter -> voter.voter().id()).toList();
         this.former = plan.nodes().stream().filter(Node::controller).toList();
         this.brokers = plan.nodes().stream().filter(Node::broker).filter(node -> !plan.dynamic() || !node.controller()).toList();
-        this.address = address(plan.voters().get(0));
+        this.controllers = Stream.concat(voters.stream(), former.stream().filter(node -> !brokers.contains(node)).map(Node::id))
+            .toList();
+        this.commands = new Commands(plan);
     }
 
     Guide build() {
@@ -68,7 +71,7 @@ final class GuideBuilder {
 
     private List<Part> before() {
         // The best recovery is the one that is not needed.
-        if (plan.former().size() > 1) {
+        if (plan.former().size() > 1 && !reformatted() && plan.circumstances().before().isEmpty()) {
             // Nobody knows which of the two sets counts, and trying costs nothing.
             boolean undecided = plan.sure().size() > 1 && !plan.sure().equals(plan.former());
             say("First think: can %s%s still start from their own directories%s %s",
@@ -78,14 +81,16 @@ final class GuideBuilder {
                 "They elect a leader by themselves, and you need nothing of what follows.");
         }
         say("""
-            Set these in each terminal before you paste a command, with the values of that machine. If systemd, Kubernetes or
-            another service runs Kafka, start and stop it there instead.""");
-        paste("""
-            KAFKA=/opt/kafka                       # where Kafka is installed
-            CONFIG=/etc/kafka/server.properties    # the settings of the node
-            DATA=/var/lib/kafka/data               # of its log directories the one that holds __cluster_metadata-0
-            RECOVERED=/tmp/recovered               # a copy of the folder that `recover --output` wrote
-            OLD=/var/lib/kafka-before-recovery     # a new folder for what is replaced, outside of every log directory""");
+            Set these in each terminal, with the values of that node. `KAFKA` is where Kafka is installed, and `CONFIG` the
+            node's settings, spelled as in its start command. `DATA` is the log directory that holds `__cluster_metadata-0`.
+            `RECOVERED` is a copy of the folder that `recover --output` wrote. `OLD` is a new folder for what is replaced,
+            outside every log directory, on a disk that lasts. `BROKER` is any broker's address. With TLS or SASL, `CLIENT` is a
+            file with the client settings for Kafka's tools (`security.protocol` and so on).""");
+        paste(Commands.VARIABLES);
+        say("""
+            Paste each block whole, from `(` to `)`. No block deletes anything. Each checks the node first, and prints STOPPED
+            with the reason if it does not fit: do not go on then. Format and start Kafka as its own user. If systemd,
+            Kubernetes or another service runs it, start and stop it there instead.""");
         return taken();
     }
 
@@ -108,7 +113,7 @@ final class GuideBuilder {
     private String now(Node node) {
         String ahead = node.ahead() ? "; its metadata goes further than the kept log" : "";
         if (brokers.contains(node)) {
-            return (node.controller() ? "no longer votes; " : "") + "loses its `__cluster_metadata-0` and restarts (step 5)"
+            return (node.controller() ? "no longer votes; " : "") + "sets its metadata log aside and restarts (step 5)"
                 + ahead;
         }
         return node.controller() && plan.dynamic()
@@ -121,8 +126,8 @@ final class GuideBuilder {
     private void stop() {
         say("""
             Make sure that none comes back by itself. Former controllers that start on their old directories before step 4 is
-            done can elect a leader of their own. Brokers may go on running.""");
-        if (!plan.loss().none() && !brokers.isEmpty() && !cutOff()) {
+            done can elect a leader of their own.""" + (stopAll() ? " Stop every broker too." : " Brokers may go on running."));
+        if (!plan.loss().none() && !brokers.isEmpty() && !cutOff() && !stopAll()) {
             say("""
                 Brokers that know lost changes end by themselves in step 4, as soon as they find the new quorum. So have step 5
                 ready when you begin with step 4.""");
@@ -130,9 +135,19 @@ final class GuideBuilder {
         if (former.stream().anyMatch(Node::broker) || plan.voters().stream().anyMatch(NewVoter::alsoBroker)) {
             say("Without a leader, a controller that is a broker too needs five minutes to stop. " + KILL);
         }
-        paste(STOP);
-        Stream<Integer> kept = plan.voters().stream().filter(voter -> !voter.fresh()).map(voter -> voter.voter().id());
-        step("Stop every controller that still runs", Stream.concat(kept, former.stream().map(Node::id)).sorted().toList());
+        List<Integer> nodes = Stream.concat(voters.stream(), former.stream().map(Node::id)).sorted().toList();
+        paste(commands.stop(stopAll() ? commands.block() : commands.block().onlyOn(nodes)));
+        step("Stop every controller " + (stopAll() ? "and broker " : "") + "that still runs", !stopAll() ? nodes
+            : Stream.concat(voters.stream(), plan.nodes().stream().map(Node::id)).sorted().toList());
+    }
+
+    private boolean reformatted() {
+        return !plan.circumstances().abandoned().isEmpty();
+    }
+
+    /** A running broker would join with another history, or create empty folders in place of its stray ones. */
+    private boolean stopAll() {
+        return reformatted() || plan.circumstances().strays();
     }
 
     private void place() {
@@ -142,40 +157,49 @@ final class GuideBuilder {
             } else {
                 keptDirectory(voter);
             }
+            paste(voter.voter().id(), commands.place(voter));
         }
-        say("If Kafka runs as a user of its own, give it the files: `chown -R kafka: \"$DATA\"`.");
+        say("""
+            The log holds credentials, so only its owner can read it. The block's `chown` gives it to the owner of
+            `meta.properties`, or of a new `$DATA`. That has to be the user that runs Kafka.""");
+        List<Integer> combined = plan.voters().stream().filter(NewVoter::alsoBroker).map(voter -> voter.voter().id()).toList();
+        if (!combined.isEmpty()) {
+            strays(commands.block().onlyOn(combined));
+        }
         step("Put the new metadata log in place", List.of());
     }
 
     private void newDirectory(NewVoter voter) {
-        int id = voter.voter().id();
-        say("Controller %d gets a new log directory, as there is no copy of its old one. `$DATA` must be missing or empty:", id);
+        say("""
+            Controller %d gets a new log directory, as there is no copy of its old one. Create an empty `$DATA` for Kafka's
+            user, and put that path and the `node.id` into `$CONFIG`. If the node still has a log directory, copy that and
+            run `recover` again.""", voter.voter().id());
         if (voter.alsoBroker()) {
-            say("""
-                It is also a broker. Its partitions will come from other brokers; to keep its own, copy its old log directory
-                and run `recover` again.""");
+            say("It is also a broker. " + EMPTY_BROKER);
         }
-        paste(id, "mkdir -p \"$DATA\" && cp -r \"$RECOVERED/" + RecoveredFolders.folderName(id) + "/.\" \"$DATA/\"");
     }
 
     private void keptDirectory(NewVoter voter) {
         int id = voter.voter().id();
-        say("Controller %d keeps its log directory%s. First check that it has not changed since it was copied:", id,
-            voter.alsoBroker() ? " with all its partitions" : "");
-        paste(id, "cat \"$DATA\"/__cluster_metadata-0/*.log | wc -c    # has to print " + voter.logLength()
-            + (voter.voter().directoryId().isZero() ? "" : "\ngrep directory.id \"$DATA/meta.properties\"         # has to print "
-            + "directory.id=" + voter.voter().directoryId()));
         say("""
-            If a line prints something else, the node has written more since, or this is another disk: copy it again and run
-            `recover` again.""");
+            Controller %d keeps its log directory%s. If the block finds that the log has changed, or that this is another
+            disk, copy the node again and run `recover` again.""", id, voter.alsoBroker() ? " with all its partitions" : "");
         if (!voter.alsoBroker()) {
             say("""
-                If the old disk is lost, and the copy came from a backup, copy all of `$RECOVERED/%s` into an empty `$DATA`, and
-                go on with step 3.""", RecoveredFolders.folderName(id));
+                If the old disk is lost, and the copy came from a backup, copy all of `$RECOVERED/%s` into an empty `$DATA`
+                instead, and give the files to Kafka's user.""", RecoveredFolders.folderName(id));
         }
-        say("If all is well, replace the metadata log:");
-        paste(id, KEEP_LOG + " &&\n  cp -r \"$RECOVERED/" + RecoveredFolders.folderName(id)
-            + "/__cluster_metadata-0\" \"$DATA/\"");
+    }
+
+    private void strays(Block nodes) {
+        if (plan.circumstances().strays()) {
+            say("""
+                A broker that started without the old metadata has renamed its partition folders to `NAME.<letters>-stray`, and
+                never takes them back. Rename them before it starts. Do not do that by hand: with its old indexes, a folder
+                loses its messages at the first retention check. This block needs only `topic-ids` from `$RECOVERED`:""");
+            paste(commands.renameStrays(nodes, true));
+            say(LEFT_ASIDE);
+        }
     }
 
     private void settings() {
@@ -183,31 +207,43 @@ final class GuideBuilder {
             List<String> lines = new ArrayList<>(List.of("node.id=" + voter.voter().id()));
             List<Endpoint> endpoints = voter.voter().endpoints();
             if (!endpoints.isEmpty()) {
-                lines.add("controller.listener.names=" + endpoints.stream().map(Endpoint::name).collect(Collectors.joining(",")));
-                lines.add((voter.alsoBroker() ? "# listeners: those for clients stay as they are; the others are " : "listeners=")
-                    + endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+                String listeners = Quote.property(endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+                lines.add("controller.listener.names="
+                    + Quote.property(endpoints.stream().map(Endpoint::name).collect(Collectors.joining(","))));
+                String is = voter.alsoBroker() ? "# %s: those for clients stay as they are; the others are " : "%s=";
+                lines.add(is.formatted("listeners") + listeners);
+                // Before 3.9, Kafka refuses to advertise a controller's listener.
+                lines.add((plan.dynamic() ? is : "# %s: only if it names the controller's listeners, they are ")
+                    .formatted("advertised.listeners") + listeners);
             }
             lines.add(quorumSetting());
             parts.add(new Part(Kind.SETTINGS, OptionalInt.of(voter.voter().id()), String.join("\n", lines)));
         }
-        say(plan.dynamic() ? "`controller.quorum.voters` must not be set, here and on the brokers: the log has the voters."
+        say(plan.dynamic() ? """
+            `controller.quorum.voters` must not be set, here and on the brokers: the log has the voters. The leader writes
+            `advertised.listeners` into the log, so an old address there would come back."""
             : "`controller.quorum.voters` has to be the same on every controller and every broker.");
+        if (plan.circumstances().migrating()) {
+            say("Keep `zookeeper.metadata.migration.enable=true`, `zookeeper.connect` and the other settings for ZooKeeper.");
+        }
         step(voters.size() == 1 ? "Check the settings of the controller" : "Check the settings of the controllers", voters);
     }
 
     private void start() {
-        paste(START + "\n$KAFKA/bin/kafka-metadata-quorum.sh --bootstrap-controller " + address + " describe --status");
+        Block nodes = commands.block().onlyOn(voters);
+        paste(commands.startOnNewLog(plan.voters().stream().anyMatch(NewVoter::alsoBroker) ? commands.afterStrays(nodes)
+            : nodes));
         say("""
-            Within half a minute this shows a LeaderId of %s, a LeaderEpoch above %d and a HighWatermark above %d. If there
-            is no leader, look into `$KAFKA/logs/server.log`, and compare `directory.id` (step 2) and the listeners (step 3).
-            With TLS or SASL, add `--command-config FILE` to the tool.""",
-            Sentences.oneOf(voters), plan.addition().epoch(), plan.addition().votersOffset());
+            Within half a minute the next command shows leader %s and an epoch above %d%s. If there is no leader, look into
+            `$KAFKA/logs/server.log`, and check the listeners (step 3).""", Sentences.oneOf(voters), plan.addition().epoch(),
+            commands.controllersAnswer() ? ", with a HighWatermark above " + plan.addition().votersOffset() : "");
+        paste(commands.showLeader());
         step("Start " + (voters.size() == 1 ? "it" : "them") + ", and see that there is a leader", voters);
     }
 
     private void brokers() {
-        boolean cutOff = cutOff();
-        if (cutOff) {
+        boolean cutOff = cutOff() || stopAll();
+        if (cutOff && !stopAll()) {
             say("""
                 They do not know the new addresses, and a broker that finds no controller needs five minutes to stop. So restart
                 all of them at once.""" + " " + KILL);
@@ -217,7 +253,7 @@ final class GuideBuilder {
             stop now, need the setting and a restart."""
             : """
             Restart all of them, since they may know changes that are lost. Begin with those that have ended by themselves,
-            all at once (`server.log` says "The leader requested truncation"): there the first command finds no server to stop.
+            all at once (`server.log` says "The leader requested truncation"): there the first block finds no process to stop.
             They need this setting.""")
             + " They fetch the metadata again; their `meta.properties` and their partitions stay:");
         set(quorumSetting());
@@ -227,17 +263,22 @@ final class GuideBuilder {
                 On %s also set `process.roles=broker`, and take the controller's listener out of `listeners`: the node no
                 longer votes.""", Sentences.ids(wereBoth));
         }
-        paste(STOP + "\n" + KEEP_LOG + " &&\n  " + START);
+        say("Stop the broker:");
+        paste(commands.stop(commands.block().notOn(controllers)));
+        say("Set its metadata log aside:");
+        paste(commands.setAside(commands.block().notOn(controllers)));
+        strays(commands.block().notOn(controllers));
+        say("Start it:");
+        paste(commands.startWithoutOldLog(commands.afterStrays(commands.block().notOn(controllers))));
         List<Integer> ahead = brokers.stream().filter(Node::ahead).map(Node::id).toList();
         if (!ahead.isEmpty()) {
             say("""
-                Do not leave out the `mv` on %s: there is metadata from beyond offset %d, where the kept log ends. With it a
+                Do not skip this on %s: there is metadata from beyond offset %d, where the kept log ends. With it a
                 broker would stop, or show topics that no longer exist.""", Sentences.ids(ahead), plan.source().endOffset());
         }
         say("Each broker then has a line in the output of the first command. The second one lists partitions that still lack a "
             + "leader or a copy" + (cutOff ? ":" : ". Wait until it prints nothing before you restart the next broker:"));
-        paste("$KAFKA/bin/kafka-metadata-quorum.sh --bootstrap-controller " + address + " describe --replication\n"
-            + "$KAFKA/bin/kafka-topics.sh --bootstrap-server BROKER:PORT --describe --under-replicated-partitions");
+        paste(commands.showReplication());
         step("Restart the brokers, " + (cutOff ? "all at once" : "one after the other"), brokers.stream().map(Node::id).toList());
     }
 
@@ -255,8 +296,6 @@ final class GuideBuilder {
             step("Add further controllers", List.of());
             return;
         }
-        int settings = steps.stream().filter(step -> step.title().startsWith("Check the settings")).findFirst().orElseThrow()
-            .number();
         if (voters.size() == 1) {
             say("One voter is a single point of failure: add others soon.");
         }
@@ -264,24 +303,22 @@ final class GuideBuilder {
             say("Give them the ids of the lost ones (%s), or the registrations of the lost ones can block a later upgrade.",
                 Sentences.ids(former.stream().map(Node::id).toList()));
         }
+        List<Integer> others = Stream.concat(voters.stream(), brokers.stream().map(Node::id)).toList();
+        boolean combined = former.stream().anyMatch(Node::broker);
         say("""
-            Their settings are those of step %d, each with its own `node.id` and address. They start from empty directories,
-            never from their old ones:""", settings);
-        String add = "$KAFKA/bin/kafka-metadata-quorum.sh --command-config \"$CONFIG\" --bootstrap-controller " + address
-            + " add-controller";
-        paste("mkdir -p \"$OLD\" && mv \"$DATA\"/* \"$OLD/\"        # only where an old directory is left\n"
-            + "$KAFKA/bin/kafka-storage.sh format --cluster-id " + plan.clusterId()
-            + " --no-initial-controllers --config \"$CONFIG\" &&\n  " + START + "\n" + add);
-        say("""
-            The last command fails until the new controller has started and caught up: repeat it after some seconds. If only one
-            of several log directories was lost, add `--ignore-formatted` to the `format` command.""");
-        List<Integer> combined = former.stream().filter(Node::broker).map(Node::id).toList();
-        if (!combined.isEmpty()) {
-            say("""
-                Of these, %s %s too. Where the old log directory is left, keep it with its partitions, and take out only the
-                metadata log:""", Sentences.ids(combined), combined.size() == 1 ? "is a broker" : "are brokers");
-            paste(KEEP_LOG + " &&\n  " + START + "\n" + add);
+            Their settings are those of step 3, each with its own `node.id` and address. They never start from their old
+            metadata log. On a node that still has its log directory, set that log aside; any partitions stay:""");
+        paste(commands.setAside(commands.block().notOn(others)));
+        say((combined ? EMPTY_BROKER + " " : "") + "On a node with an empty disk, format it instead:");
+        paste(commands.format(commands.block().notOn(others)));
+        Block starting = commands.block().notOn(others);
+        if (combined) {
+            strays(commands.block().notOn(others));
         }
+        say("Start the node:");
+        paste(commands.startWithoutOldLog(combined ? commands.afterStrays(starting) : starting));
+        say("Make it a voter. This fails until it has started and caught up: repeat it after some seconds.");
+        paste(commands.addController(commands.block().notOn(others)));
         step("Add further controllers", former.stream().map(Node::id).toList());
         tellEveryone();
     }
@@ -292,29 +329,40 @@ final class GuideBuilder {
             A broker that loses its leader asks only the addresses in this setting. Give every broker and every controller
             the whole list, and restart them one after the other:""");
         set(quorumSetting() + ",HOST:PORT,HOST:PORT");
-        paste(STOP + "\n" + START);
+        paste(commands.stop(commands.block()));
+        paste(commands.startOnNewLog(commands.block()));
         step("Tell every node about the new controllers", List.of());
     }
 
     private List<Part> back() {
         say("""
-            Nothing was deleted. Stop every controller and every broker (step 1), and give them their former settings. On each
-            node, set the new metadata log aside and put back what is in `$OLD`:""");
-        paste("""
-            mkdir "${OLD:?}/.undone" && mv "${DATA:?}/__cluster_metadata-0" "$OLD/.undone/" &&
-              mv "$OLD"/* "$DATA/\"""");
-        say("Then start all of them. Every change made to the cluster since step 4 is lost.");
+            Going back helps only if a majority of the old controllers can start from their old logs. Every change made to the
+            cluster since step 4 is lost, and replicas can discard the messages written since: back up the partition folders
+            first if you need them. Stop every broker, then every controller:""");
+        paste(commands.stop(commands.block()));
+        say("""
+            On each node that the steps changed, whatever its roles, set the new metadata log aside and put the old one back.
+            A node that began with an empty disk has no old log, and stays stopped.""");
+        paste(commands.putBack());
+        if (!brokers.isEmpty()) {
+            say("A broker that joined without step 5 would wait for the new quorum. Only there, set its metadata log aside:");
+            paste(commands.leaveNewQuorum(commands.block().notOn(Stream.concat(voters.stream(), former.stream().map(Node::id))
+                .toList())));
+        }
+        if (!plan.loss().none()) {
+            say("On each broker, give the folders of topics that the new quorum did not know their names back:");
+            paste(commands.renameStrays(commands.block(), false));
+            say(LEFT_ASIDE);
+        }
+        say("Give all nodes their former settings. Then start the controllers, and after them the brokers:");
+        paste(commands.startOnOldLog());
         return taken();
     }
 
     private String quorumSetting() {
         return (plan.dynamic() ? "controller.quorum.bootstrap.servers=" : "controller.quorum.voters=") + plan.voters().stream()
-            .map(voter -> (plan.dynamic() ? "" : voter.voter().id() + "@") + address(voter)).collect(Collectors.joining(","));
-    }
-
-    private static String address(NewVoter voter) {
-        return voter.voter().endpoints().stream().findFirst().map(endpoint -> endpoint.toString().replaceFirst(".*://", ""))
-            .orElse("HOST:PORT");
+            .map(voter -> (plan.dynamic() ? "" : voter.voter().id() + "@") + Commands.address(voter)).map(Quote::property)
+            .collect(Collectors.joining(","));
     }
 
     // ---- parts ----
@@ -331,7 +379,7 @@ final class GuideBuilder {
     }
 
     private void say(String words, Object... values) {
-        String whole = values.length == 0 ? words : words.formatted(values);
+        String whole = values.length == 0 ? words : String.format(Locale.ROOT, words, values);
         parts.add(new Part(Kind.WORDS, OptionalInt.empty(), whole.replace('\n', ' ')));
     }
 

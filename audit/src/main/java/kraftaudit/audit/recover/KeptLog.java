@@ -1,10 +1,13 @@
 package kraftaudit.audit.recover;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.recover.RecoveryPlan.KeptFile;
+import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
@@ -25,11 +28,12 @@ record KeptLog(List<KeptFile> files, long endOffset, int lastEpoch, long timesta
         files = List.copyOf(files);
     }
 
-    static KeptLog of(CopyHistory copy) {
-        KeptLog log = segments(copy);
+    /** @param before no record at or after this offset is kept */
+    static KeptLog of(CopyHistory copy, long before) throws IOException {
+        KeptLog log = segments(copy, before);
         // If a log ends below its newest checkpoint, Kafka empties it at the next start and continues from the checkpoint.
         Optional<CheckpointFacts> ahead = copy.checkpoints().stream().filter(CheckpointFacts::startable)
-            .max(Comparator.comparing(CheckpointFacts::id))
+            .filter(checkpoint -> checkpoint.id().endOffset() <= before).max(Comparator.comparing(CheckpointFacts::id))
             .filter(newest -> newest.id().epoch() > log.lastEpoch
                 || newest.id().epoch() == log.lastEpoch && newest.id().endOffset() > log.endOffset);
         if (ahead.isPresent()) {
@@ -47,7 +51,7 @@ record KeptLog(List<KeptFile> files, long endOffset, int lastEpoch, long timesta
         return new KeptFile(checkpoint.file(), checkpoint.file().length());
     }
 
-    private static KeptLog segments(CopyHistory copy) {
+    private static KeptLog segments(CopyHistory copy, long before) throws IOException {
         List<KeptFile> files = new ArrayList<>();
         Optional<Run> last = Optional.empty();
         for (Scan segment : copy.scan().keptSegments()) {
@@ -55,6 +59,12 @@ record KeptLog(List<KeptFile> files, long endOffset, int lastEpoch, long timesta
             for (Region region : segment.regions()) {
                 if (!(region instanceof Run run) || last.isPresent() && !follows(run, last.get())) {
                     break;
+                }
+                if (run.firstBatchEnd() > before) {
+                    break;
+                }
+                if (run.endOffset() > before) {
+                    return cut(files, segment, run, before);
                 }
                 last = Optional.of(run);
                 length = run.position() + run.length();
@@ -68,6 +78,28 @@ record KeptLog(List<KeptFile> files, long endOffset, int lastEpoch, long timesta
         }
         return new KeptLog(files, last.map(Run::endOffset).orElse(0L), last.map(Run::epoch).orElse(-1),
             last.map(Run::lastTimestamp).orElse(-1L));
+    }
+
+    /** Ends the log within a run. A batch is kept whole or not at all. */
+    private static KeptLog cut(List<KeptFile> earlier, Scan segment, Run run, long before) throws IOException {
+        Batches batches = Batches.open(segment.file());
+        batches.seek(List.of(run), run.baseOffset(), run.endOffset());
+        long length = run.position();
+        long end = run.baseOffset();
+        long timestamp = -1;
+        while (batches.nextBatch() && batches.endOffset() <= before) {
+            length = (long) batches.batchPosition() + batches.batchLength();
+            end = batches.endOffset();
+            timestamp = batches.maxTimestamp();
+        }
+        return new KeptLog(Stream.concat(earlier.stream(), Stream.of(new KeptFile(segment.file(), length))).toList(), end,
+            run.epoch(), timestamp);
+    }
+
+    /** The end of the newest checkpoint that is kept, where Kafka begins to replay the log; 0 if there is none. */
+    long replayFrom(CopyHistory copy) {
+        return copy.checkpoints().stream().filter(CheckpointFacts::startable).mapToLong(facts -> facts.id().endOffset())
+            .filter(end -> end <= endOffset).max().orElse(0);
     }
 
     private static boolean follows(Run run, Run before) {

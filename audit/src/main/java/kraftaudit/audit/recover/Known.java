@@ -58,15 +58,15 @@ record Known(TreeSet<Integer> brokers, SortedMap<Integer, List<Endpoint>> contro
      * @param end          exclusive end of the kept part of the log
      * @param votersOffset where the new voters are written
      */
-    List<Node> others(List<NewVoter> chosen, CaptureHistory cluster, long end, long votersOffset) {
+    List<Node> others(List<NewVoter> chosen, List<CopyHistory> all, long end, long votersOffset) {
         TreeSet<Integer> ids = new TreeSet<>(brokers);
         ids.addAll(controllers.keySet());
         voters.forEach(voter -> ids.add(voter.id()));
-        cluster.copies().forEach(copy -> copy.id().nodeId().ifPresent(ids::add));
+        all.forEach(copy -> copy.id().nodeId().ifPresent(ids::add));
         chosen.forEach(voter -> ids.remove(voter.voter().id()));
         List<Node> nodes = new ArrayList<>();
         for (int id : ids) {
-            List<CopyHistory> copies = cluster.copies().stream().filter(copy -> copy.id().nodeId().orElse(-1) == id).toList();
+            List<CopyHistory> copies = all.stream().filter(copy -> copy.id().nodeId().orElse(-1) == id).toList();
             boolean ahead = copies.stream().anyMatch(copy -> copy.endOffset() > votersOffset
                 || copy.checkpoints().stream().anyMatch(checkpoint -> checkpoint.id().endOffset() > end));
             boolean voted = controllers.containsKey(id) || voters.stream().anyMatch(voter -> voter.id() == id);

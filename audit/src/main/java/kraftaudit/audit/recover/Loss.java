@@ -13,15 +13,18 @@ import kraftaudit.reader.event.Voter;
  * @param beyond   number of records between the longest copy and the high watermark that the user saw
  * @param unproven number of records of other copies that may have been committed and are missing from the source
  * @param unseen   voters without a sound copy, if the others are too few to be certain that they hold every committed record
- * @param changes  what the missing records changed, in the order of the log; at most {@link #KEPT}
+ * @param changes  how the new state differs from the last one, in the order of the log; at most {@link #KEPT}
  * @param more     number of changes beyond these
  * @param replicas whether leaders or in-sync replicas of partitions go back to an older state
  * @param minority the last leader of the source, if only a minority elected it: the other voters can have committed other
  *                 records
  * @param topics   names of topics whose creation is lost, so that brokers set their data aside
+ * @param leaders  number of partitions that go back to another leader
+ * @param isrs     number of partitions that go back to other in-sync replicas
  */
 public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
-    List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics) {
+    List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,
+    long isrs) {
     /** How many changes are listed. */
     public static final int KEPT = 1000;
 
@@ -29,5 +32,11 @@ public record Loss(boolean none, boolean conflict, long proven, long beyond, lon
         unseen = List.copyOf(unseen);
         changes = List.copyOf(changes);
         topics = List.copyOf(topics);
+    }
+
+    /** A loss without counts of partitions. */
+    public Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
+        List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics) {
+        this(none, conflict, proven, beyond, unproven, unseen, changes, more, replicas, minority, topics, 0, 0);
     }
 }

@@ -1,5 +1,6 @@
 package kraftaudit.audit.recover;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.state.Partitions;
 
 /**
  * Finds what a recovery from one copy loses. A committed record is on a majority of the voters, so sound copies of a majority
@@ -37,12 +39,13 @@ final class Losses {
         this.kept = kept;
     }
 
-    static Loss of(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept)
-        throws RecoveryRefused {
-        return new Losses(whole, cluster, recovery, source, kept).loss();
+    static Loss of(CaptureInput whole, CaptureHistory cluster, Recovery recovery, CopyHistory source, KeptLog kept,
+        KeptState state, boolean abandons) throws IOException {
+        return new Losses(whole, cluster, recovery, source, kept).loss(state, abandons);
     }
 
-    private Loss loss() throws RecoveryRefused {
+    /** @param abandons whether another history with this cluster id is given up */
+    private Loss loss(KeptState state, boolean abandons) throws IOException {
         Recovery.Ranked ranked = recovery.ranking().stream().filter(r -> r.copy().equals(source.id().name()))
             .findFirst().orElseThrow();
         List<VoterSet> sets = voterSets();
@@ -62,14 +65,20 @@ final class Losses {
         long beyond = cluster.options().highWatermark().map(given -> given.highWatermark()
             - recovery.ranking().stream().mapToLong(Recovery.Ranked::endOffset).max().orElse(0)).filter(more -> more > 0)
             .orElse(0L);
+        // Records that the source holds, but that the operator cut off.
+        long cut = Math.max(0, ranked.endOffset() - kept.endOffset());
+        long provenCut = Math.min(cut, Math.max(0, recovery.provenEnd() - ranked.lacksProven() - kept.endOffset()));
         boolean complete = majorities && beyond == 0 && minority.isEmpty() && !cluster.conflict() && ranked.lacksProven() == 0
+            && cut == 0 && !abandons
             && recovery.ranking().stream().noneMatch(other -> other.role() != Recovery.Role.OBSERVER && isAhead(other));
         if (complete) {
             return new Loss(true, false, 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), List.of());
         }
-        LostChanges lost = LostChanges.read(whole, cluster, source, kept.endOffset());
-        return new Loss(false, cluster.conflict(), ranked.lacksProven(), beyond, ranked.lacksUnproven(),
-            List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics());
+        LostChanges lost = LostChanges.read(whole, cluster, source, kept.endOffset(), state.state());
+        return new Loss(false, cluster.conflict(), ranked.lacksProven() + provenCut, beyond,
+            ranked.lacksUnproven() + cut - provenCut,
+            List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
+            lost.partitions(Partitions.LEADER), lost.partitions(Partitions.ISR));
     }
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */

@@ -14,7 +14,6 @@ import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 
 /**
@@ -25,13 +24,13 @@ final class NewVoters {
     private static final String USUAL_LISTENER = "CONTROLLER";
     private static final VersionRange KRAFT_VERSIONS = new VersionRange(0, 1);
 
-    private final CaptureHistory cluster;
+    private final List<CopyHistory> copies;
     private final Known known;
     private final boolean dynamic;
     private final Supplier<DirectoryId> newIds;
 
-    NewVoters(CaptureHistory cluster, Known known, boolean dynamic, Supplier<DirectoryId> newIds) {
-        this.cluster = cluster;
+    NewVoters(List<CopyHistory> copies, Known known, boolean dynamic, Supplier<DirectoryId> newIds) {
+        this.copies = copies;
         this.known = known;
         this.dynamic = dynamic;
         this.newIds = newIds;
@@ -57,7 +56,8 @@ final class NewVoters {
             .flatMap(c -> c.scan().metaProperties()).map(FileReading::file);
         return new NewVoter(new Voter(id, kept.orElseGet(newIds), endpoints(wanted, before), KRAFT_VERSIONS),
             copy.map(c -> c.id().name()), identity,
-            copy.map(c -> c.scan().segments().stream().mapToLong(Scan::length).sum()).orElse(0L), known.brokers().contains(id),
+            copy.map(c -> c.scan().keptSegments().stream().mapToLong(Scan::length).sum()).orElse(0L),
+            known.brokers().contains(id),
             !wanted.endpoints().isEmpty() && !endpoints(wanted, before).equals(formerEndpoints(id, before)));
     }
 
@@ -68,7 +68,7 @@ final class NewVoters {
 
     /** The node's own copy. If there are several: the one that was the voter, then the one that goes furthest. */
     private Optional<CopyHistory> copy(int id, Optional<Voter> before) {
-        return cluster.copies().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(id)))
+        return copies.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(id)))
             .max(Comparator
                 .<CopyHistory, Boolean>comparing(copy -> copy.id().directoryId().equals(before.map(Voter::directoryId)))
                 .thenComparing(copy -> copy.held().lastEpoch().orElse(-1)).thenComparing(copy -> copy.held().endOffset()));

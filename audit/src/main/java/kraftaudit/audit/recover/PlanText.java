@@ -2,6 +2,8 @@ package kraftaudit.audit.recover;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 
@@ -20,9 +22,9 @@ public final class PlanText {
     }
 
     private String write(RecoveryPlan plan, Guide guide) {
-        heading("# How to bring back the quorum of cluster " + plan.clusterId());
-        say(Sentences.result(plan));
-        Sentences.loss(plan).forEach(this::say);
+        heading("# How to bring back the quorum of cluster " + Quote.markdown(plan.clusterId()));
+        say(Sentences.result(plan, Quote::markdown));
+        Sentences.loss(plan, Quote::markdown).forEach(this::say);
         if (!plan.loss().changes().isEmpty()) {
             table(Sentences.changes(plan.loss(), Loss.KEPT));
         }
@@ -31,7 +33,7 @@ public final class PlanText {
         say("What becomes of each node:");
         List<List<String>> rows = new ArrayList<>(List.of(List.of("node", "was", "now")));
         guide.nodes().forEach(node -> rows.add(List.of(Integer.toString(node.node()), node.was(), node.now())));
-        table(rows);
+        text.append(new Page(Style.PLAIN).table(4, rows)).append('\n');
         parts(guide.before());
         for (Guide.Step step : guide.steps()) {
             heading("## " + step.number() + ". " + step.title()
@@ -59,11 +61,25 @@ public final class PlanText {
     }
 
     private void say(String words) {
-        Page.wrap(words, WIDTH, WIDTH).forEach(line -> text.append(line).append('\n'));
-        text.append('\n');
+        int start = text.length();
+        for (String word : words.split(" +")) {
+            // A word is never cut, which could part it from its escape. No line begins like a list or a heading's underline.
+            if (text.length() > start) {
+                boolean wrap = text.length() - start + word.length() >= WIDTH && !word.matches("[-+=]+|\\d+[.)]");
+                text.append(wrap ? '\n' : ' ');
+                start = wrap ? text.length() : start;
+            }
+            text.append(word);
+        }
+        text.append("\n\n");
     }
 
     private void table(List<List<String>> rows) {
-        text.append(new Page(Style.PLAIN).table(4, rows)).append('\n');
+        // It has text from the capture, so it must not look like a block to paste.
+        for (int i = 0; i < rows.size(); i++) {
+            text.append(rows.get(i).stream().map(Quote::markdown).collect(Collectors.joining(" | ", "| ", " |\n")));
+            text.append(i == 0 ? "|---".repeat(rows.get(0).size()) + "|\n" : "");
+        }
+        text.append('\n');
     }
 }

@@ -1,24 +1,34 @@
 package kraftaudit.audit.recover;
 
 import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Source;
 import kraftaudit.audit.rules.CheckpointWords;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Transaction;
@@ -42,21 +52,39 @@ public final class Planner {
     private final CopyHistory copy;
     private final Recovery.Ranked ranked;
 
-    private Planner(CaptureInput whole, CaptureHistory cluster, Request request) throws RecoveryRefused {
+    private Planner(CaptureInput whole, CaptureHistory cluster, Request request) throws RecoveryRefused, IOException {
         this.whole = whole;
         this.cluster = cluster;
         this.request = request;
-        this.checkpoints = checkpoints(whole, cluster);
-        // The new quorum would start from a wrong state, and could lose users.
-        this.recovery = Recovering.recovery(cluster, checkpoints.stream().filter(one -> !one.isEqual())
-            .map(one -> one.checkpoint().copy()).collect(Collectors.toSet()));
+        this.checkpoints = CheckpointComparison.of(cluster, whole.schemas(), whole.profile());
+        // The same ranking as in an audit, where C11 says which checkpoints are wrong.
+        this.recovery = Recovering.recovery(cluster, checkpoints.stream().allMatch(CheckpointComparison::isEqual) ? Set.of()
+            : Rules.checkCheckpoints(new CaptureInput(whole.capture(), List.of(cluster), whole.profile(), whole.schemas(),
+                whole.files())).get(0).wrongCheckpoints());
         this.ranked = source();
         this.copy = cluster.copy(ranked.copy()).orElseThrow();
     }
 
     /** Makes the plan for one cluster of a capture. */
     public static RecoveryPlan plan(CaptureInput whole, CaptureHistory cluster, Request request) throws RecoveryRefused {
-        return new Planner(whole, cluster, request).plan();
+        try {
+            return new Planner(whole, cluster, request).plan();
+        } catch (IOException unreadable) {
+            throw RecoveryRefused.input("a file could not be read again, so no plan was made: " + unreadable.getMessage());
+        }
+    }
+
+    /** Makes the plan for the only history of a capture, the one of the chosen copy, or the one that formatting replaced. */
+    public static RecoveryPlan plan(CaptureInput whole, Request request) throws RecoveryRefused {
+        List<CaptureHistory> all = whole.clusters();
+        List<CaptureHistory> meant = all.size() == 1 ? all : request.from()
+            .map(name -> all.stream().filter(cluster -> cluster.copy(name).isPresent()))
+            .orElseGet(() -> Reformatted.among(all).stream().filter(pair -> all.size() == 2).map(Reformatted::old)).toList();
+        if (meant.size() != 1) {
+            throw RecoveryRefused.usage("the PATHs hold copies of " + all.size() + " clusters; give those of one, or name a copy "
+                + "with --from");
+        }
+        return plan(whole, meant.get(0), request);
     }
 
     // ---- the source ----
@@ -73,14 +101,6 @@ public final class Planner {
             + ranking.stream().map(Recovery.Ranked::copy).sorted().collect(Collectors.joining(", ")))));
     }
 
-    private static List<CheckpointComparison> checkpoints(CaptureInput whole, CaptureHistory cluster) {
-        try {
-            return CheckpointComparison.of(cluster, whole.schemas(), whole.profile());
-        } catch (IOException unreadable) {
-            return List.of();
-        }
-    }
-
     private static Recovery.Ranked usable(Recovery.Ranked chosen) throws RecoveryRefused {
         if (chosen.endOffset() == 0) {
             throw RecoveryRefused.usage("--from: " + chosen.copy() + " holds no record and no checkpoint");
@@ -94,22 +114,56 @@ public final class Planner {
 
     // ---- the plan ----
 
-    private RecoveryPlan plan() throws RecoveryRefused {
-        KeptLog kept = KeptLog.of(copy);
+    private RecoveryPlan plan() throws RecoveryRefused, IOException {
+        KeptLog kept = KeptLog.of(copy, request.before().orElse(Long.MAX_VALUE));
         long end = kept.endOffset();
+        if (request.before().isPresent() && (end == 0 || kept.replayFrom(copy) < Math.min(end, copy.held().startOffset()))) {
+            throw RecoveryRefused.usage("--before: " + copy.id().name() + " has no complete state before offset "
+                + request.before().getAsLong());
+        }
+        KeptState state = KeptState.of(whole, copy, kept);
+        List<CopyHistory> abandoned = abandoned();
+        List<CopyHistory> copies = Stream.concat(cluster.copies().stream(), abandoned.stream()).toList();
         Known known = Known.of(copy, end, cluster);
         boolean wasDynamic = kraftVersion(end) > 0;
         boolean dynamic = wasDynamic || request.dynamic();
         Source source = new Source(copy.id().name(), request.from().isPresent(), kept.lastEpoch(), end, ranked.brokenAt(),
             openFrom(end), kept.timestamp(), kept.files(),
-            CheckpointWords.ofNewest(checkpoints, copy.id().name()));
-        Addition addition = addition(dynamic, dynamic && !wasDynamic, kept);
-        List<NewVoter> voters = new NewVoters(cluster, known, dynamic, request.newIds()).of(request.voters());
+            CheckpointWords.ofNewest(checkpoints.stream().filter(one -> one.checkpoint().id().endOffset() <= end).toList(),
+                copy.id().name()));
+        Addition addition = addition(dynamic, dynamic && !wasDynamic, kept, SeenLimits.of(copies));
+        List<NewVoter> voters = new NewVoters(copies, known, dynamic, request.newIds()).of(request.voters());
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,
-            known.others(voters, cluster, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE), metadataVersion(end),
-            Losses.of(whole, cluster, recovery, copy, kept));
+            known.others(voters, copies, end, dynamic ? addition.votersOffset() : Long.MAX_VALUE), metadataVersion(end),
+            Losses.of(whole, cluster, recovery, copy, kept, state, !abandoned.isEmpty()),
+            new RecoveryPlan.Circumstances(state.migrating(), nodeIds(abandoned),
+                !abandoned.isEmpty() || recovery.present().isEmpty() || showsStrays(state), state.topicIds(),
+                end < ranked.endOffset() ? request.before() : OptionalLong.empty()));
+    }
+
+    /** Copies of other nodes that have the same cluster id but another history. */
+    private List<CopyHistory> abandoned() {
+        return whole.clusters().stream().filter(other -> !Collections.disjoint(other.clusterIds(), cluster.clusterIds())
+            && Collections.disjoint(nodeIds(other.copies()), nodeIds(cluster.copies())))
+            .flatMap(other -> other.copies().stream()).filter(other -> other.id().nodeId().isPresent()).toList();
+    }
+
+    private static List<Integer> nodeIds(List<CopyHistory> copies) {
+        return copies.stream().flatMap(one -> one.id().nodeId().stream().boxed()).distinct().sorted().toList();
+    }
+
+    /** Whether a copy has only a stray folder for a partition that its node should hold. */
+    private boolean showsStrays(KeptState state) {
+        Map<Integer, Set<String>> folders = new HashMap<>();
+        BiConsumer<CopyId, DirectoryScan> add = (id, scan) -> scan.directory().files().forEach(file ->
+            folders.computeIfAbsent(id.nodeId().orElse(-1), node -> new HashSet<>())
+                .add(file.ownName().replaceFirst("\\.[0-9a-f]{32}-stray$", "-stray")));
+        cluster.copies().forEach(one -> add.accept(one.id(), one.scan()));
+        cluster.others().forEach(one -> add.accept(one.id(), one.scan()));
+        return folders.entrySet().stream().anyMatch(node -> state.partitionsOn(node.getKey())
+            .anyMatch(name -> node.getValue().contains(name + "-stray") && !node.getValue().contains(name)));
     }
 
     private String clusterId() throws RecoveryRefused {
@@ -122,8 +176,7 @@ public final class Planner {
         return ids.get(0);
     }
 
-    private Addition addition(boolean dynamic, boolean withVersion, KeptLog kept) throws RecoveryRefused {
-        SeenLimits seen = SeenLimits.of(cluster);
+    private Addition addition(boolean dynamic, boolean withVersion, KeptLog kept, SeenLimits seen) throws RecoveryRefused {
         if (seen.epoch() > Integer.MAX_VALUE - 2 * EPOCH_MARGIN) {
             throw RecoveryRefused.input("a copy has epoch " + seen.epoch()
                 + ", and the new quorum needs a higher one than Kafka can count; leave out the copy with that epoch if it is "

@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.KeptFile;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
@@ -72,8 +75,11 @@ public final class RecoveredFolders {
         for (NewVoter voter : plan.voters()) {
             file(folderName(voter.voter().id()) + "/meta.properties", identity(voter));
         }
+        if (plan.circumstances().strays()) {
+            file("topic-ids", text(plan.circumstances().topicIds().stream().map(id -> id + "\n").collect(Collectors.joining())));
+        }
         file("PLAN.md", text(PlanText.markdown(plan)));
-        folder.write("manifest.json", Json.write(manifest(source)));
+        file("manifest.json", text(Json.write(manifest(source))));
         for (NewVoter voter : plan.voters()) {
             folder.rename(unfinished(voter), folderName(voter.voter().id()) + "/" + METADATA_FOLDER);
         }
@@ -85,13 +91,14 @@ public final class RecoveredFolders {
 
     private void log(NewVoter voter) throws OutputRefused {
         String log = unfinished(voter);
+        // This one holds no secret. It comes first, so that the others are created in a folder that is closed already.
+        file(log + "/partition.metadata", text("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAQ"));
         for (KeptFile kept : plan.source().files()) {
             file(log + "/" + kept.name(), out -> copy(kept.file(), kept.length(), out));
         }
         if (plan.dynamic()) {
             file(log + "/" + addedSegment(), this::added);
         }
-        file(log + "/partition.metadata", text("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAQ"));
         file(log + "/quorum-state", text(quorumState()));
     }
 
@@ -107,7 +114,7 @@ public final class RecoveredFolders {
     }
 
     private String metaProperties(Voter voter) {
-        return "version=1\ncluster.id=" + plan.clusterId() + "\nnode.id=" + voter.id()
+        return "version=1\ncluster.id=" + Quote.property(plan.clusterId()) + "\nnode.id=" + voter.id()
             + (voter.directoryId().isZero() ? "" : "\ndirectory.id=" + voter.directoryId()) + "\n";
     }
 
@@ -135,10 +142,19 @@ public final class RecoveredFolders {
             int count = (int) Math.min(NO_OPS_IN_BATCH, addition.votersOffset() - offset);
             out.write(BatchEncoder.noOps(offset, count, addition.epoch(), addition.timestamp()));
         }
-        out.write(votersBatch());
+        out.write(votersBatch(plan));
     }
 
-    private byte[] votersBatch() {
+    /** Bytes of all segments and checkpoints that each voter gets. */
+    static long length(RecoveryPlan plan) {
+        long kept = plan.source().files().stream().mapToLong(KeptFile::length).sum();
+        int rest = (int) (plan.addition().noOps() % NO_OPS_IN_BATCH);
+        return !plan.dynamic() ? kept : kept + votersBatch(plan).length
+            + plan.addition().noOps() / NO_OPS_IN_BATCH * BatchEncoder.noOps(0, NO_OPS_IN_BATCH, 0, 0).length
+            + (rest == 0 ? 0 : BatchEncoder.noOps(0, rest, 0, 0).length);
+    }
+
+    private static byte[] votersBatch(RecoveryPlan plan) {
         Addition addition = plan.addition();
         return BatchEncoder.voters(addition.votersOffset(), addition.epoch(), addition.timestamp(), addition.withVersion(),
             plan.voters().stream().map(NewVoter::voter).toList());
@@ -183,6 +199,7 @@ public final class RecoveredFolders {
         MessageDigest digest = sha256();
         long[] length = new long[1];
         folder.write(name, out -> {
+            ownerOnly(folder.unfinished().resolve(name));
             DigestOutputStream counted = new DigestOutputStream(out, digest) {
                 @Override
                 public void write(byte[] bytes, int from, int count) throws IOException {
@@ -196,6 +213,16 @@ public final class RecoveredFolders {
         });
         files.add(new RecoveryManifest.File(name.replace("/" + UNFINISHED + "/", "/" + METADATA_FOLDER + "/"), length[0],
             HexFormat.of().formatHex(digest.digest())));
+    }
+
+    /** The log holds SCRAM keys and passwords. A file and its folders are closed to others before its first byte is written. */
+    private void ownerOnly(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            for (Path path = file; path.startsWith(folder.unfinished()); path = path.getParent()) {
+                Files.setPosixFilePermissions(path,
+                    PosixFilePermissions.fromString(path.equals(file) ? "rw-------" : "rwx------"));
+            }
+        }
     }
 
     private static MessageDigest sha256() {
@@ -218,7 +245,7 @@ public final class RecoveredFolders {
         Addition addition = plan.addition();
         Optional<RecoveryManifest.Added> added = !plan.dynamic() ? Optional.empty()
             : Optional.of(new RecoveryManifest.Added(addedSegment(), addition.epoch(), addition.from(), addition.votersOffset(),
-                HexFormat.of().formatHex(votersBatch())));
+                HexFormat.of().formatHex(votersBatch(plan))));
         return new RecoveryManifest(RecoveryManifest.SCHEMA_VERSION, Product.THIS, Times.iso(addition.timestamp()).orElse(""),
             plan.clusterId(), source, added, plan.voters().stream().map(RecoveredFolders::voter).toList(), List.copyOf(files));
     }

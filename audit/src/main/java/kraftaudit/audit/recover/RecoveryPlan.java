@@ -20,14 +20,40 @@ import kraftaudit.reader.event.Voter;
  * @param nodes           every other node that is known, by id
  * @param metadataVersion level in force at the end of the kept log; empty if it is not known
  * @param loss            what the new quorum will not have
+ * @param circumstances   what calls for further steps
  */
 public record RecoveryPlan(String clusterId, boolean dynamic, Source source, Addition addition, List<Integer> former,
-                           List<Integer> sure, List<NewVoter> voters, List<Node> nodes, OptionalInt metadataVersion, Loss loss) {
+                           List<Integer> sure, List<NewVoter> voters, List<Node> nodes, OptionalInt metadataVersion, Loss loss,
+                           Circumstances circumstances) {
     public RecoveryPlan {
         former = List.copyOf(former);
         sure = List.copyOf(sure);
         voters = List.copyOf(voters);
         nodes = List.copyOf(nodes);
+    }
+
+    /** A plan without special circumstances. */
+    public RecoveryPlan(String clusterId, boolean dynamic, Source source, Addition addition, List<Integer> former,
+        List<Integer> sure, List<NewVoter> voters, List<Node> nodes, OptionalInt metadataVersion, Loss loss) {
+        this(clusterId, dynamic, source, addition, former, sure, voters, nodes, metadataVersion, loss,
+            new Circumstances(false, List.of(), false, List.of(), OptionalLong.empty()));
+    }
+
+    /**
+     * What calls for further steps.
+     *
+     * @param migrating whether a migration from ZooKeeper is under way
+     * @param abandoned nodes that hold another history with the same cluster id, which is given up
+     * @param strays    whether brokers may have set aside partition folders that the new quorum needs
+     * @param topicIds  of the topics that the new quorum has
+     * @param before    the offset at which the operator cut the log
+     */
+    public record Circumstances(boolean migrating, List<Integer> abandoned, boolean strays, List<String> topicIds,
+        OptionalLong before) {
+        public Circumstances {
+            abandoned = List.copyOf(abandoned);
+            topicIds = List.copyOf(topicIds);
+        }
     }
 
     /**

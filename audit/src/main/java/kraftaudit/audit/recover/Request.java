@@ -2,6 +2,7 @@ package kraftaudit.audit.recover;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 import kraftaudit.reader.identity.DirectoryId;
@@ -15,14 +16,21 @@ import kraftaudit.reader.identity.DirectoryId;
  * @param margin number of NoOp records beyond the highest log end seen, for nodes that nobody copied
  * @param now    milliseconds since 1970, for the batches that are added
  * @param newIds ids for new directories
+ * @param before keep only the batches that end before this offset; empty to keep the whole log
  */
 public record Request(List<WantedVoter> voters, Optional<String> from, boolean dynamic, long margin, long now,
-    Supplier<DirectoryId> newIds) {
+    Supplier<DirectoryId> newIds, OptionalLong before) {
     /** An idle cluster writes about two records a second, so this covers 14 hours. It takes 1.2 MB. */
     public static final long USUAL_MARGIN = 100_000;
 
     public Request {
         voters = List.copyOf(voters);
+    }
+
+    /** A request that keeps the whole log. */
+    public Request(List<WantedVoter> voters, Optional<String> from, boolean dynamic, long margin, long now,
+        Supplier<DirectoryId> newIds) {
+        this(voters, from, dynamic, margin, now, newIds, OptionalLong.empty());
     }
 
     /** As Kafka makes them: random, and never one that begins with a dash, which tools would take for an option. */

@@ -1,10 +1,10 @@
 package kraftaudit.audit.recover;
 
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.LeaderEpochs;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 
 /**
@@ -12,9 +12,9 @@ import kraftaudit.replay.copy.CopyHistory;
  * knows the same epoch or offset takes its own records for the new ones, and never learns who the voters are.
  */
 record SeenLimits(int epoch, long end) {
-    static SeenLimits of(CaptureHistory cluster) {
-        return new SeenLimits(cluster.copies().stream().flatMapToInt(SeenLimits::epochs).max().orElse(0),
-            cluster.copies().stream().flatMapToLong(SeenLimits::ends).max().orElse(0));
+    static SeenLimits of(List<CopyHistory> copies) {
+        return new SeenLimits(copies.stream().flatMapToInt(SeenLimits::epochs).max().orElse(0),
+            copies.stream().flatMapToLong(SeenLimits::ends).max().orElse(0));
     }
 
     private static IntStream epochs(CopyHistory copy) {

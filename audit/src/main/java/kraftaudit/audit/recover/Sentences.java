@@ -2,6 +2,7 @@ package kraftaudit.audit.recover;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
@@ -20,12 +21,17 @@ public final class Sentences {
 
     /** What the new quorum is and what it starts from. */
     public static String result(RecoveryPlan plan) {
+        return result(plan, UnaryOperator.identity());
+    }
+
+    /** @param quote is applied to text from the capture */
+    static String result(RecoveryPlan plan, UnaryOperator<String> quote) {
         RecoveryPlan.Source source = plan.source();
         List<Integer> ids = plan.voters().stream().map(NewVoter::voter).map(Voter::id).toList();
         return (ids.size() == 1 ? "The new voter is controller %s. It starts" : "The new voters are controllers %s. They start")
             .formatted(ids(ids))
-            + " from the log of %s%s up to offset %d (epoch %d%s). ".formatted(source.copy(), source.chosen() ? ", as you chose,"
-            : "",
+            + " from the log of %s%s up to offset %s (epoch %s%s). ".formatted(quote.apply(source.copy()),
+                source.chosen() ? ", as you chose," : "",
                 source.endOffset(), source.lastEpoch(), Times.local(source.timestamp()).map(time -> ", " + time).orElse(""))
             + releases(plan);
     }
@@ -35,8 +41,8 @@ public final class Sentences {
         RecoveryPlan.Addition addition = plan.addition();
         long ahead = addition.votersOffset() - addition.seenEnd();
         return ahead <= 0 ? Optional.empty() : Optional.of("""
-            The new voters are at offset %d. Before them come records that change nothing, since nodes that were not copied may
-            be ahead of the copies: by up to %d records, or %d elections.""".replace('\n', ' ')
+            The new voters are at offset %s. Before them come records that change nothing, since nodes that were not copied may
+            be ahead of the copies: by up to %s records, or %s elections.""".replace('\n', ' ')
             .formatted(addition.votersOffset(), ahead, addition.epoch() - addition.seenEpoch()));
     }
 
@@ -54,30 +60,51 @@ public final class Sentences {
 
     /** What is lost, or may be, a paragraph each. */
     public static List<String> loss(RecoveryPlan plan) {
+        return loss(plan, UnaryOperator.identity());
+    }
+
+    /** @param quote is applied to text from the capture */
+    static List<String> loss(RecoveryPlan plan, UnaryOperator<String> quote) {
+        String copy = quote.apply(plan.source().copy());
         Loss loss = plan.loss();
         RecoveryPlan.Source source = plan.source();
         List<String> lines = new ArrayList<>();
+        RecoveryPlan.Circumstances circumstances = plan.circumstances();
+        if (!circumstances.abandoned().isEmpty()) {
+            lines.add("""
+                STOP THE CONTROLLERS NOW. Another history with this cluster id is on node %s, as after formatting again. While
+                its quorum runs, it can overwrite the log of %s. Every change in that other history is LOST."""
+                .formatted(ids(circumstances.abandoned()), copy));
+        }
+        if (circumstances.migrating()) {
+            lines.add("""
+                A MIGRATION FROM ZOOKEEPER is under way. Every controller needs `zookeeper.metadata.migration.enable=true` and
+                `zookeeper.connect`, and a release below 4.0: one start without these settings ends the migration for good. A
+                broker in ZooKeeper mode deletes its metadata log at every start, so copy it first.""");
+        }
+        circumstances.before().ifPresent(offset -> lines.add("As you asked, the batch with offset " + offset
+            + " and all later ones are left out."));
         source.openFrom().ifPresent(from -> lines.add("""
-            A metadata transaction was open at the end of the log, since offset %d. The new leader will abort it, and
+            A metadata transaction was open at the end of the log, since offset %s. The new leader will abort it, and
             none of its changes take effect.""".formatted(from)));
         source.brokenAt().ifPresent(offset -> lines.add("""
-            The log of %s is damaged at offset %d. What it holds from there on is left out, as Kafka would do."""
-            .formatted(source.copy(), offset)));
+            The log of %s is damaged at offset %s. What it holds from there on is left out, as Kafka would do."""
+            .formatted(copy, offset)));
         source.wrongState().ifPresent(wrong -> lines.add("""
             WRONG STATE: the newest checkpoint of %s %s. The new quorum starts with that. Recover from another copy if you can;
             otherwise set it right with Kafka's tools (`kafka-configs` for users and settings) as soon as there is a leader.
-            `kraft-audit state` shows what the log holds.""".formatted(source.copy(), wrong)));
+            `kraft-audit state` shows what the log holds.""".formatted(copy, quote.apply(wrong))));
         if (loss.none()) {
             lines.add("Nothing that was committed before the copies were taken is lost.");
         } else {
-            losses(loss, source, lines);
+            losses(loss, source, copy, lines);
         }
         return lines.stream().map(line -> line.replace('\n', ' ')).toList();
     }
 
-    private static void losses(Loss loss, RecoveryPlan.Source source, List<String> lines) {
+    private static void losses(Loss loss, RecoveryPlan.Source source, String copy, List<String> lines) {
         int before = lines.size();
-        String harmless = loss.changes().isEmpty() ? " None of them changed a topic, a setting, an ACL, a quota or a user." : "";
+        String harmless = loss.changes().isEmpty() ? " The copies show no difference in the metadata." : "";
         if (loss.conflict()) {
             lines.add("""
                 LOST: the copies have two histories that were both committed, so the quorum was split or files were edited.
@@ -87,7 +114,7 @@ public final class Sentences {
             PERHAPS LOST: %s, whose log this is. The other voters can have elected another leader and gone on without what it
             wrote. Copy them all and run `recover` again before you decide.""".formatted(leader)));
         if (loss.proven() > 0) {
-            lines.add("LOST: %s does not have %s that had been committed.%s".formatted(source.copy(),
+            lines.add("LOST: %s does not have %s that had been committed.%s".formatted(copy,
                 English.count(loss.proven(), "record"), harmless));
         }
         if (loss.beyond() > 0) {
@@ -96,7 +123,7 @@ public final class Sentences {
         }
         if (loss.unproven() > 0) {
             lines.add("PERHAPS LOST: %s does not have %s that may have been committed; the copies do not show it.%s"
-                .formatted(source.copy(), English.count(loss.unproven(), "record"), harmless));
+                .formatted(copy, English.count(loss.unproven(), "record"), harmless));
         }
         if (!loss.unseen().isEmpty()) {
             boolean one = loss.unseen().size() == 1;
@@ -111,24 +138,30 @@ public final class Sentences {
                 PERHAPS LOST: the copies do not show who the last voters were, so nobody can say whether other nodes hold more
                 committed changes.""");
         }
+        if (loss.leaders() + loss.isrs() > 0) {
+            lines.add("%s and %s are lost.".formatted(English.count(loss.leaders(), "leader change"),
+                English.count(loss.isrs(), "ISR change")));
+        }
     }
 
     /** What the loss means for the partitions on the brokers, a paragraph each. */
     static List<String> consequences(RecoveryPlan plan) {
         Loss loss = plan.loss();
         List<String> lines = new ArrayList<>();
-        if (loss.replicas()) {
+        if (loss.replicas() || !loss.unseen().isEmpty()) {
             lines.add("""
-                The new quorum starts with the leaders and in-sync replicas of that time. So a partition above can get a
-                leader that lacks its newest messages.""");
+                The new quorum starts with the leaders and in-sync replicas of that time. So a partition can get a
+                leader that lacks its newest messages, and the other replicas then discard them. Back up the partition folders
+                before step 4 if you need them.""");
         }
         if (!loss.none()) {
+            lines.add("Settings go back too. If a lost change raised a retention limit, brokers delete by the old one.");
             boolean known = !loss.topics().isEmpty();
             lines.add("""
                 %s stays on the brokers for now. Each broker sets it aside when it starts, in folders such as
                 `%s-0.<letters>-stray`. Copy these folders if you need the data.""".formatted(
                 known ? "The data of topics that are lost" : "If topics were created after that, their data",
-                known ? loss.topics().get(0) : "TOPIC"));
+                loss.topics().stream().filter(name -> name.matches("[\\w.-]+")).findFirst().orElse("TOPIC")));
         }
         return lines.stream().map(line -> line.replace('\n', ' ')).toList();
     }
@@ -141,8 +174,8 @@ public final class Sentences {
             Times.local(change.timestamp()).orElse(""), change.status() == Status.PROVEN ? "yes" : "perhaps", change.what())));
         long left = loss.changes().size() + loss.more() - rows.size() + 1;
         if (left > 0) {
-            rows.add(List.of("", "", "", "and " + left + " more; `kraft-audit changes --since " + loss.changes().get(0).offset()
-                + "` lists them"));
+            rows.add(List.of("", "", "", "and " + left + " more; kraft-audit changes --since " + loss.changes().get(0).offset()
+                + " lists them"));
         }
         return rows;
     }

@@ -26,19 +26,20 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.VoterSpan;
 
 /** R04 to R08: how copies relate to each other and to the quorum. */
 final class CopyRules {
@@ -155,9 +156,7 @@ final class CopyRules {
         for (CaptureHistory cluster : input.clusters()) {
             within(cluster, verdict);
             for (CaptureHistory other : input.clusters()) {
-                if (other != cluster && cluster.clusterIds().stream().anyMatch(other.clusterIds()::contains)) {
-                    formattedAnew(cluster, other, verdict);
-                }
+                Reformatted.of(cluster, other).ifPresent(pair -> formattedAnew(pair, verdict));
             }
         }
         verdict.otherwise("no copies of observers and of voters are here");
@@ -196,28 +195,12 @@ final class CopyRules {
         }
     }
 
-    /**
-     * Controllers that were formatted again began another history with the old cluster id, and only observers kept the old
-     * one.
-     */
-    private static void formattedAnew(CaptureHistory old, CaptureHistory anew, Verdict verdict) {
-        Optional<Branch> main = old.main();
-        Optional<VoterSet> voters = main.flatMap(b -> b.spans().stream().reduce((a, b2) -> b2)).flatMap(VoterSpan::voters);
-        if (voters.isEmpty()) {
-            return;
-        }
-        boolean votersHere = old.copies().stream()
-            .anyMatch(r -> r.id().nodeId().isPresent() && voters.get().hasId(r.id().nodeId().getAsInt()));
-        List<CopyHistory> gone = anew.copies().stream().filter(r -> r.id().nodeId().isPresent()
-            && voters.get().voters().stream().map(Voter::id).anyMatch(id -> id == r.id().nodeId().getAsInt())).toList();
-        Copies.Tip best = old.copies().stream().map(Copies::tip).max(Copies.Tip::compareTo).orElse(new Copies.Tip(-1, 0));
-        Copies.Tip begun = anew.copies().stream().map(Copies::tip).max(Copies.Tip::compareTo).orElse(new Copies.Tip(-1, 0));
-        if (votersHere || gone.stream().map(r -> r.id().nodeId()).distinct().count() < voters.get().majority()
-            || begun.compareTo(best) >= 0) {
-            return;
-        }
-        verdict.examined(old.copies().size());
-        CopyHistory observer = old.copies().stream().filter(r -> Copies.tip(r).equals(best)).findFirst().orElseThrow();
+    private static void formattedAnew(Reformatted pair, Verdict verdict) {
+        List<CopyHistory> gone = pair.controllers();
+        CopyHistory observer = pair.holder();
+        Copies.Tip best = Copies.tip(observer);
+        Copies.Tip begun = pair.anew().copies().stream().map(Copies::tip).max(Copies.Tip::compareTo).orElseThrow();
+        verdict.examined(pair.old().copies().size());
         verdict.broken(Where.copy(observer.id().name()).inEpoch(best.epoch()),
             "voters " + gone.stream().map(r -> r.id().name()).sorted()
             .collect(Collectors.joining(", ")), "the history that observer " + observer.id().name() + " holds",

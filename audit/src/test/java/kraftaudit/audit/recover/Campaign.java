@@ -8,21 +8,22 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Samples;
 
 /**
  * Destroys real clusters and brings them back by doing what the printed plan says, for several releases of Kafka; run by hand
- * with {@code samples/harness/recover-campaign}. After each recovery there has to be a leader, everything that was committed, and
- * a new
- * topic that can be written to.
+ * with {@code samples/harness/recover-campaign}. After each recovery there has to be a leader, everything that was committed,
+ * every message, and a new topic that can be written to. Then the lost disks turn up, the cluster goes back, and the same holds.
  */
 public final class Campaign {
     private static final Map<Integer, String> THREE_AND_A_BROKER = Map.of(1, "controller", 2, "controller", 3, "controller", 11,
@@ -30,6 +31,11 @@ public final class Campaign {
     private static final Map<Integer, String> COMBINED = Map.of(1, "broker,controller", 2, "controller", 3, "controller");
 
     private final RealCluster cluster;
+    /** What was written to each topic that has to last. */
+    private final Map<String, List<String>> messages = new TreeMap<>();
+    private Set<String> first = Set.of();
+    /** The plan to go back by. */
+    private Optional<FollowedPlan> followed = Optional.empty();
 
     private Campaign(RealCluster cluster) {
         this.cluster = cluster;
@@ -43,6 +49,11 @@ public final class Campaign {
     }
 
     private static final List<Named> SCENARIOS = List.of(
+        new Named("quick", true, Campaign::quick),
+        new Named("sasl", true, Campaign::sasl),
+        new Named("only-a-broker-left", true, Campaign::onlyABrokerLeft),
+        new Named("formatted-again", true, Campaign::formattedAgain),
+        new Named("static-combined", false, Campaign::quick),
         new Named("samples", true, Campaign::samples),
         new Named("two-of-three-lost", true, Campaign::twoOfThreeLost),
         new Named("brokers-go-on", true, Campaign::brokersGoOn),
@@ -97,7 +108,9 @@ public final class Campaign {
         Path work = folder.resolve(release + "-" + named.name());
         long begun = System.nanoTime();
         try (RealCluster cluster = new RealCluster(kafka, work, port, named.dynamic())) {
-            named.scenario().play(new Campaign(cluster));
+            Campaign campaign = new Campaign(cluster);
+            named.scenario().play(campaign);
+            campaign.back();
             System.out.printf("%-10s %-26s recovered, %d s%n", release, named.name(),
                 (System.nanoTime() - begun) / 1_000_000_000);
             return true;
@@ -110,16 +123,19 @@ public final class Campaign {
 
     // ---- scenarios ----
 
-    /** The quickest one: a single controller starts from a recovered sample of each kind. */
+    /** A single controller starts from a recovered sample of each kind. */
     private void samples() throws Exception {
         int node = 1;
-        for (String sample : List.of("dynamic-3.9", "static-3.9")) {
+        for (String sample : List.of("dynamic-3.9", "static-3.9", "static-3.3.2")) {
             cluster.adopt(node, Samples.folder(sample).resolve("node" + node));
-            FollowedPlan plan = recover(List.of(node), moved(node), "--accept-loss", "--dynamic");
+            FollowedPlan plan = recover(List.of(node), moved(node), "--accept-loss",
+                sample.endsWith("3.9") ? "--dynamic" : "--plan");
             plan.startVoters(List.of(node));
-            cluster.destroy(node);
-            cluster.run(node, "rm -r $OLD $RECOVERED/../captured $RECOVERED");
+            plan.goBack();
+            cluster.run(node, "diff -r $DATA/__cluster_metadata-0 $RECOVERED/../captured/node1/__cluster_metadata-0"
+                + " && rm -r $DATA $OLD $RECOVERED/../captured $RECOVERED");
         }
+        followed = Optional.empty();
     }
 
     /** Two controllers burn down; the third one goes on alone, and two new ones join it. */
@@ -172,18 +188,19 @@ public final class Campaign {
         works(facts);
     }
 
-    /** Nobody kept the records of the last topic: the broker sets its data aside, and it can be created again. */
+    /** Nobody kept the records of the last topic: the broker sets its data aside, and going back brings it back. */
     private void topicsLost() throws Exception {
         Set<String> facts = begin(THREE_AND_A_BROKER);
         cluster.stop(3);
         cluster.createTopic("late");
+        cluster.produce("late", "set aside");
         FollowedPlan plan = aloneAfterLosing(List.of(1, 2), "3");
         plan.restartBrokers(List.of(11));
         works(facts);
         if (cluster.facts().stream().anyMatch(fact -> fact.startsWith("topic late"))) {
             throw new IllegalStateException("a broker still lists a topic that is lost");
         }
-        cluster.createTopic("late");
+        messages.put("late", List.of("set aside"));
     }
 
     /** The leader's disk and another one are lost, and three start at once: the last one and two that never existed. */
@@ -208,9 +225,6 @@ public final class Campaign {
             cluster.stop(node);
         }
         FollowedPlan plan = recover(List.of(1), moved(1), "--accept-loss");
-        for (int node : cluster.controllers()) {
-            cluster.configure(node);
-        }
         plan.startVoters(List.of(1));
         plan.addControllers(List.of(2, 3));
         works(facts);
@@ -234,7 +248,7 @@ public final class Campaign {
         works(facts);
     }
 
-    /** The lost controllers are found after all. */
+    /** Two controllers are only out of reach, and one of them joins with its old directory. */
     private void andBackAgain() throws Exception {
         Set<String> facts = begin(THREE_AND_A_BROKER);
         cluster.stop(2);
@@ -243,11 +257,66 @@ public final class Campaign {
         plan.startVoters(List.of(1));
         plan.restartBrokers(List.of(11));
         works(facts);
-        plan.goBack(List.of(1, 11));
-        for (int node : List.of(1, 2, 3, 11)) {
-            cluster.start(node);
-        }
+        plan.addControllers(List.of(2));
+    }
+
+    /** The quickest way forward and back: one node that is both gets a new address. */
+    private void quick() throws Exception {
+        Set<String> facts = begin(Map.of(1, "broker,controller"));
+        recover(List.of(1), moved(1)).startVoters(List.of(1));
         works(facts);
+        String address = "127.0.0.1:" + cluster.port(1);
+        if (cluster.quorum(address).nodes().get(1).endpoints().get(0).port() != cluster.port(1)) {
+            throw new IllegalStateException("the leader wrote its old address back");
+        }
+    }
+
+    private void sasl() throws Exception {
+        cluster.withSasl();
+        Set<String> facts = begin(THREE_AND_A_BROKER);
+        FollowedPlan plan = aloneAfterLosing(List.of(2, 3), "1");
+        plan.restartBrokers(List.of(11));
+        plan.addControllers(List.of(2));
+        works(facts);
+    }
+
+    private void onlyABrokerLeft() throws Exception {
+        Set<String> facts = begin(Map.of(1, "controller", 11, "broker"));
+        cluster.destroy(1);
+        cluster.stop(11);
+        FollowedPlan plan = recover(List.of(11), "1", "--accept-loss");
+        plan.startVoters(List.of(1));
+        plan.restartBrokers(List.of(11));
+        works(facts);
+    }
+
+    /**
+     * The controller is formatted again. Broker 12 joins it, sets its folders aside and gets a namesake of one. Only broker 11
+     * has the old metadata. Going back leads to the formatted cluster, so this goes forward a second time.
+     */
+    private void formattedAgain() throws Exception {
+        begin(Map.of(1, "controller", 11, "broker", 12, "broker"));
+        cluster.createTopicOn("solo", 12);
+        produce("solo", "only on 12");
+        Set<String> facts = cluster.facts();
+        cluster.stop(12);
+        cluster.stop(11);
+        cluster.destroy(1);
+        cluster.formatAgain(1);
+        cluster.run(12, "rm -r $DATA/__cluster_metadata-0");
+        cluster.start(1);
+        cluster.start(12);
+        cluster.createTopicOn("solo", 12);
+        cluster.stop(12);
+        cluster.run(12, "ls -d $DATA/solo-0.*-stray");
+        FollowedPlan plan = recover(List.of(1, 11, 12), "1", "--accept-loss", "--from", "node11");
+        for (int round = 0; round < 2; round++) {
+            plan.startVoters(List.of(1));
+            plan.restartBrokers(List.of(11, 12));
+            works(facts);
+            plan.goBack();
+        }
+        followed = Optional.empty();
     }
 
     private void staticBecomesDynamic() throws Exception {
@@ -271,8 +340,23 @@ public final class Campaign {
         cluster.begin(nodes);
         cluster.createTopic("orders");
         cluster.createRights();
-        cluster.produce("orders", "first");
-        return cluster.facts();
+        produce("orders", "first");
+        first = cluster.facts();
+        return first;
+    }
+
+    private void produce(String topic, String message) throws Exception {
+        cluster.produce(topic, message);
+        messages.computeIfAbsent(topic, name -> new ArrayList<>()).add(message);
+    }
+
+    private void back() throws Exception {
+        if (followed.isPresent()) {
+            followed.get().goBack();
+            cluster.findLostDisks();
+            followed.get().startAsBefore(cluster.nodes().stream().sorted().toList());
+            works(first);
+        }
     }
 
     /** Two controllers burn down, and the third one starts a quorum of its own. */
@@ -303,7 +387,8 @@ public final class Campaign {
         if (code != 0) {
             throw new IllegalStateException("recover ended with " + code + ": " + printed);
         }
-        return new FollowedPlan(cluster, cluster.recovered().resolve("PLAN.md"));
+        followed = Optional.of(new FollowedPlan(cluster, cluster.recovered().resolve("PLAN.md")));
+        return followed.get();
     }
 
     private Path capture(String name, List<Integer> nodes) throws Exception {
@@ -341,10 +426,14 @@ public final class Campaign {
         String topic = "new-" + System.nanoTime();
         cluster.createTopic(topic);
         cluster.produce(topic, "after");
-        cluster.produce("orders", "after");
-        List<String> orders = cluster.consume("orders");
-        if (!cluster.consume(topic).equals(List.of("after")) || !orders.get(0).equals("first")) {
-            throw new IllegalStateException("records are missing: " + orders);
+        produce("orders", topic);
+        Map<String, List<String>> expected = new TreeMap<>(messages);
+        expected.put(topic, List.of("after"));
+        for (Map.Entry<String, List<String>> written : expected.entrySet()) {
+            List<String> read = cluster.consume(written.getKey());
+            if (!read.containsAll(written.getValue())) {
+                throw new IllegalStateException("wrote " + written + ", read " + read);
+            }
         }
     }
 }

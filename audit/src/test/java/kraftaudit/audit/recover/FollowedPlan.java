@@ -1,13 +1,13 @@
 package kraftaudit.audit.recover;
 
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,64 +15,48 @@ import java.util.stream.Collectors;
  * is about, and copies each block of settings into that node's file.
  */
 final class FollowedPlan {
+    private static final String BACK = "How to go back";
+    private static final String GROW = "Add further controllers";
+    private static final String STRAYS = "-stray";
+    private static final String START = "kafka-server-start";
+
     private final RealCluster cluster;
-    /** Blocks of indented lines by the title of the step. */
-    private final Map<String, List<String>> blocks = new LinkedHashMap<>();
+    private final PlanBlocks blocks;
+    /** The nodes whose files were changed. */
+    private final Set<Integer> changed = new TreeSet<>();
 
     FollowedPlan(RealCluster cluster, Path plan) throws Exception {
         this.cluster = cluster;
-        String title = "";
-        List<String> block = new ArrayList<>();
-        for (String line : Files.readAllLines(plan)) {
-            if (line.startsWith("## ")) {
-                title = line.replaceFirst("## (\\d+\\. )?", "");
-            }
-            if (line.startsWith("    ")) {
-                block.add(line.substring(4));
-            } else if (!block.isEmpty()) {
-                blocks.computeIfAbsent(title, t -> new ArrayList<>()).add(String.join("\n", block));
-                block.clear();
-            }
+        this.blocks = PlanBlocks.read(plan);
+    }
+
+    private void paste(int node, List<String> commands) throws Exception {
+        for (String block : commands) {
+            cluster.run(node, block);
         }
     }
 
-    private List<String> step(String title) {
-        return blocks.entrySet().stream().filter(step -> step.getKey().startsWith(title)).findFirst()
-            .orElseThrow(() -> new IllegalStateException("no step '" + title + "' among " + blocks.keySet())).getValue();
-    }
-
-    void stop(List<Integer> nodes) throws Exception {
-        for (int node : nodes) {
-            cluster.run(node, step("Stop every controller").get(0));
-        }
-    }
-
-    /** From the new logs to a leader. */
+    /** Steps 1 to 4: from stopping the nodes to a leader. */
     void startVoters(List<Integer> voters) throws Exception {
-        Iterator<String> places = step("Put the new metadata log in place").iterator();
-        for (int i = 0; i < voters.size(); i++) {
-            String block = places.next();
-            if (block.contains("has to print")) {
-                for (String line : block.split("\n")) {
-                    String printed = cluster.run(voters.get(i), line).strip();
-                    if (!line.endsWith("has to print " + printed)) {
-                        throw new IllegalStateException("node " + voters.get(i) + " printed " + printed + " for " + line);
-                    }
-                }
-                block = places.next();
+        String stop = blocks.byTitle().keySet().stream().filter(title -> title.startsWith("Stop")).findFirst().orElseThrow();
+        for (int node : cluster.nodes()) {
+            if (stop.matches(".*\\b" + node + "\\b.*")) {
+                paste(node, blocks.step(stop));
             }
-            cluster.run(voters.get(i), block);
-            set(voters.get(i), step("Check the settings").get(i));
         }
-        String[] commands = step("Start ").get(0).split("\n");
+        for (int i = 0; i < voters.size(); i++) {
+            int node = voters.get(i);
+            changed.add(node);
+            cluster.run(node, blocks.step("Put the new").get(i));
+            paste(node, cluster.brokers().contains(node) ? blocks.with("Put the new", STRAYS) : List.of());
+            set(node, blocks.step("Check the settings").get(i));
+        }
         for (int node : voters) {
-            cluster.run(node, commands[0]);
+            paste(node, blocks.with("Start ", START));
         }
-        // Waits before it asks, since each attempt takes a process.
-        cluster.quorum("127.0.0.1:" + cluster.port(voters.get(0)));
         RealCluster.patiently("a leader", () -> {
-            String answer = cluster.run(voters.get(0), commands[1]);
-            if (!answer.matches("(?s).*LeaderId: +\\d.*HighWatermark: +\\d.*")) {
+            String answer = cluster.run(voters.get(0), blocks.step("Start ").get(1));
+            if (!answer.matches("(?s).*(LeaderId: +\\d.*HighWatermark: +\\d|\"leaderId\":\\d).*")) {
                 throw new IllegalStateException(answer);
             }
             return answer;
@@ -80,59 +64,71 @@ final class FollowedPlan {
     }
 
     void restartBrokers(List<Integer> brokers) throws Exception {
-        List<String> step = step("Restart the brokers");
+        List<String> step = blocks.step("Restart the brokers");
         for (int node : brokers) {
+            changed.add(node);
             set(node, step.get(0));
-            cluster.run(node, step.get(1));
+            paste(node, step.subList(1, step.size() - 1));
         }
+        RealCluster.patiently("the check of the brokers",
+            () -> cluster.run(brokers.get(0), "set -e\n" + step.get(step.size() - 1)));
     }
 
     void addControllers(List<Integer> nodes) throws Exception {
-        String quorum = step("Check the settings").get(0).lines().filter(line -> line.startsWith("controller."))
+        String quorum = blocks.step("Check the settings").get(0).lines().filter(line -> line.startsWith("controller."))
             .collect(Collectors.joining("\n"));
-        String address = quorum.replaceFirst("(?s).*(127.0.0.1:\\d+).*", "$1");
         for (int node : nodes) {
+            changed.add(node);
             set(node, quorum);
-            boolean there = Files.exists(cluster.data(node));
-            boolean keepsPartitions = there && cluster.brokers().contains(node);
-            List<String> lines = step("Add further controllers").get(keepsPartitions ? 1 : 0).lines().toList();
-            // The first line is only for nodes with an old directory. The last one has to be repeated until it succeeds.
-            cluster.run(node, String.join("\n", lines.subList(there ? 0 : 1, lines.size() - 1)));
-            RealCluster.patiently("controller " + node + " catching up", () -> cluster.quorum(address).observers().stream()
-                .filter(observer -> observer.replicaId() == node && observer.logEndOffset() > 0).findAny().orElseThrow());
-            RealCluster.patiently("adding controller " + node, () -> cluster.run(node, lines.get(lines.size() - 1)));
+            cluster.run(node, blocks.step(GROW).get(Files.exists(cluster.data(node)) ? 0 : 1));
+            paste(node, blocks.with(GROW, STRAYS));
+            paste(node, blocks.with(GROW, START));
+            RealCluster.patiently("adding controller " + node,
+                () -> cluster.run(node, blocks.with(GROW, "add-controller").get(0)));
         }
     }
 
     /** @param added the controllers that joined */
     void tellEveryone(List<Integer> added, List<Integer> nodes) throws Exception {
-        List<String> step = step("Tell every node");
+        List<String> step = blocks.step("Tell every node");
         String setting = step.get(0);
         for (int node : added) {
             setting = setting.replaceFirst("HOST:PORT", "127.0.0.1:" + cluster.port(node));
         }
         for (int node : nodes) {
             set(node, setting);
-            cluster.run(node, step.get(1));
+            paste(node, step.subList(1, step.size()));
         }
     }
 
-    /** The nodes get their former settings and files; the caller starts them. */
-    void goBack(List<Integer> nodes) throws Exception {
-        stop(nodes);
+    /** Stops all nodes and gives them their former files. */
+    void goBack() throws Exception {
+        for (int node : cluster.nodes()) {
+            cluster.run(node, blocks.step(BACK).get(0));
+        }
+        for (int node : cluster.nodes()) {
+            if (changed.remove(node)) {
+                cluster.run(node, blocks.step(BACK).get(1));
+            } else if (!cluster.controllers().contains(node)) {
+                cluster.run(node, blocks.step(BACK).get(2));
+            }
+            paste(node, cluster.brokers().contains(node) ? blocks.with(BACK, STRAYS) : List.of());
+        }
+    }
+
+    void startAsBefore(List<Integer> nodes) throws Exception {
         for (int node : nodes) {
             cluster.configure(node);
-            cluster.run(node, step("How to go back").get(0));
+            paste(node, blocks.with(BACK, START));
         }
     }
 
     private void set(int node, String lines) throws Exception {
         Properties settings = cluster.settings(node);
-        for (String line : lines.split("\n")) {
-            if (!line.startsWith("#")) {
-                settings.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
-            }
-        }
+        settings.load(new StringReader(lines));
+        // A comment says what to change within a value.
+        Pattern.compile("(?m)^# (\\S+): .* are (\\S+)$").matcher(lines).results().forEach(said -> settings
+            .computeIfPresent(said.group(1), (key, value) -> value.toString().replaceFirst("CONTROLLER://[^,]+", said.group(2))));
         // What the plan says in words: one of the two.
         if (lines.contains("controller.quorum.bootstrap.servers=")) {
             settings.remove("controller.quorum.voters");

@@ -23,7 +23,7 @@ final class KafkaProcess implements AutoCloseable {
         pipe = folder.toAbsolutePath().resolve("tools.pipe");
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
         // Opened for both directions, the pipe does not end with the first script that closes it.
-        process = new ProcessBuilder(List.of("bash", "-c", "exec java -Xmx1500m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "
+        process = new ProcessBuilder(List.of("bash", "-c", "exec java -Xmx900m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "
             + "-Dorg.slf4j.simpleLogger.showDateTime=true -cp '" + jars + "/*' '" + tools + "' --status <>'" + pipe + "'"))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("kafka.log").toFile())).start();

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -45,8 +46,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class RealCluster implements AutoCloseable {
     /** The machine may be busy with other things. */
-    private static final long PATIENCE_SECONDS = 240;
+    private static final long PATIENCE_SECONDS = 150;
     private static final List<String> TOOLS = List.of("kafka-storage", "kafka-metadata-quorum", "kafka-topics");
+    private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required "
+        + "username=\"admin\" password=\"campaign\" user_admin=\"campaign\";";
 
     private final Path work;
     private final Path recovered;
@@ -57,6 +60,7 @@ final class RealCluster implements AutoCloseable {
     private final Map<Integer, Integer> ports = new LinkedHashMap<>();
     private boolean severalDirectories;
     private boolean checkpointsOften;
+    private Map<String, String> security = Map.of();
 
     /** @param tools the process that runs the nodes and the tools */
     RealCluster(KafkaProcess tools, Path work, int basePort, boolean dynamic) throws IOException {
@@ -64,14 +68,14 @@ final class RealCluster implements AutoCloseable {
         this.recovered = work.resolve("recovered");
         this.basePort = basePort;
         this.dynamic = dynamic;
-        this.clusterId = "kRaftAuditCampaign0000";
+        this.clusterId = "-RaftAuditCampaign000A";
         // Each node is a machine of its own, where the others' processes cannot be seen.
         script(Files.createDirectories(work.resolve("machine")), "ps",
-            "[ ! -e \"$CONFIG.running\" ] || echo \"1 java kafka.Kafka $CONFIG\"");
+            "[ ! -e \"$CONFIG.running\" ] || echo \"this-node java kafka.Kafka $CONFIG\"");
         Path bin = Files.createDirectories(work.resolve("kafka/bin"));
         script(bin, "kafka-server-start.sh", tools.call("kafka-server-start \"$2\""));
-        // As Kafka's own it does not wait.
-        script(bin, "kafka-server-stop.sh", "[ -e \"$CONFIG.running\" ] || { echo 'No kafka server to stop'; exit 1; }\n"
+        // Stands in for kill. It knows only the id that our ps prints, which is no number, and so never signals a process.
+        script(work.resolve("machine"), "stop-node", "[ \"$1\" = this-node ] || exit 1\n"
             + tools.call("kafka-server-stop \"$CONFIG\""));
         for (String tool : TOOLS) {
             script(bin, tool + ".sh", tools.call(tool + " \"$@\""));
@@ -87,6 +91,12 @@ final class RealCluster implements AutoCloseable {
     void withSeveralDirectoriesAndCheckpoints() {
         severalDirectories = true;
         checkpointsOften = true;
+    }
+
+    /** Every listener asks for a password. To be called before the nodes are configured. */
+    void withSasl() throws IOException {
+        security = Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", LOGIN);
+        Files.write(work.resolve("client.properties"), security.entrySet().stream().map(Object::toString).toList());
     }
 
     // ---- nodes ----
@@ -116,6 +126,11 @@ final class RealCluster implements AutoCloseable {
         ports.put(node, port);
     }
 
+    /** Brokers first, so that they can stop in order. */
+    List<Integer> nodes() {
+        return Stream.concat(brokers().stream(), controllers().stream()).distinct().toList();
+    }
+
     List<Integer> controllers() {
         return roles.entrySet().stream().filter(e -> e.getValue().contains("controller")).map(Map.Entry::getKey).toList();
     }
@@ -136,10 +151,10 @@ final class RealCluster implements AutoCloseable {
         settings.put(dynamic ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters", controllers().stream()
             .map(id -> (dynamic ? "" : id + "@") + "127.0.0.1:" + port(id)).collect(Collectors.joining(",")));
         // Longer than usual: a busy machine is no reason for another election.
-        settings.put("controller.quorum.election.timeout.ms", "5000");
-        settings.put("controller.quorum.fetch.timeout.ms", "60000");
+        settings.put("controller.quorum.election.timeout.ms", "3000");
+        settings.put("controller.quorum.fetch.timeout.ms", "12000");
         settings.put("controller.quorum.request.timeout.ms", "30000");
-        settings.put("broker.session.timeout.ms", "20000");
+        settings.put("broker.session.timeout.ms", "12000");
         settings.put("initial.broker.registration.timeout.ms", "600000");
         // Threads and buffers for thousands of clients take longer to start than all the rest.
         settings.put("num.network.threads", "1");
@@ -151,7 +166,20 @@ final class RealCluster implements AutoCloseable {
         }
         settings.put("offsets.topic.replication.factor", "1");
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-        settings.put("super.users", "User:ANONYMOUS");
+        settings.put("super.users", "User:ANONYMOUS;User:admin");
+        // A folder that was renamed back with its old indexes loses its messages at the first retention check.
+        settings.put("log.initial.task.delay.ms", "100");
+        settings.put("log.retention.check.interval.ms", "1000");
+        if (dynamic) {
+            settings.put("advertised.listeners", settings.get("listeners"));
+        }
+        if (!security.isEmpty()) {
+            settings.putAll(Map.of("listener.security.protocol.map", "CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT",
+                "inter.broker.listener.name", "PLAINTEXT", "sasl.enabled.mechanisms", "PLAIN",
+                "sasl.mechanism.controller.protocol", "PLAIN", "sasl.mechanism.inter.broker.protocol", "PLAIN",
+                "listener.name.controller.plain.sasl.jaas.config", LOGIN,
+                "listener.name.plaintext.plain.sasl.jaas.config", LOGIN));
+        }
         write(node, settings);
     }
 
@@ -207,7 +235,7 @@ final class RealCluster implements AutoCloseable {
             int first = controllers().get(0);
             String initial = controllers().stream().map(id -> id + "@127.0.0.1:" + port(id) + ":" + directoryId(id))
                 .collect(Collectors.joining(","));
-            run(first, "$KAFKA/bin/kafka-storage.sh format --cluster-id " + clusterId + " --config $CONFIG"
+            run(first, "$KAFKA/bin/kafka-storage.sh format --cluster-id=" + clusterId + " --config $CONFIG"
                 + (dynamic ? " --initial-controllers " + initial : ""));
             run(first, "mv $DATA " + formatted + "; rm -rf $DATA/../more");
         }
@@ -223,13 +251,26 @@ final class RealCluster implements AutoCloseable {
     }
 
     void stop(int node) throws Exception {
-        run(node, GuideBuilder.STOP);
+        run(node, "kill this-node; while [ -e $CONFIG.running ]; do sleep 0.3; done");
     }
 
     /** The node is gone, and its disk with it. */
     void destroy(int node) throws Exception {
         stop(node);
-        run(node, "rm -rf $DATA/../more $DATA");
+        run(node, "cd $DATA/..; mkdir lost; mv data lost/; [ ! -e more ] || mv more lost/");
+    }
+
+    /** The lost disks turn up again, and every node has its first address. */
+    void findLostDisks() throws Exception {
+        ports.clear();
+        for (int node : roles.keySet()) {
+            run(node, "cd ${DATA%/*}; [ ! -e lost ] || { rm -rf data more; mv lost/* .; }");
+        }
+    }
+
+    /** Formats the only controller again, with the same cluster id. */
+    void formatAgain(int node) throws Exception {
+        run(node, "$KAFKA/bin/kafka-storage.sh format --standalone --cluster-id=" + clusterId + " --config $CONFIG");
     }
 
     /** Runs commands as a person would on the machine of a node, and returns what they print. */
@@ -247,10 +288,11 @@ final class RealCluster implements AutoCloseable {
     Result tryToRun(int node, String commands) throws Exception {
         Path printed = work.resolve("node" + node + "/commands.out");
         Files.createDirectories(printed.getParent());
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", commands).redirectErrorStream(true)
-            .redirectOutput(printed.toFile());
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", "kill() { stop-node \"$@\" || :; }\n" + commands)
+            .redirectErrorStream(true).redirectOutput(printed.toFile());
         builder.environment().putAll(Map.of("KAFKA", work.resolve("kafka").toString(), "CONFIG", config(node).toString(), "DATA",
-            data(node).toString(),
+            data(node).toString(), "BROKER", bootstrap(),
+            "CLIENT", security.isEmpty() ? "" : work.resolve("client.properties").toString(),
             "OLD", work.resolve("node" + node + "/old").toString(), "RECOVERED", recovered.toString()));
         builder.environment().merge("PATH", work.resolve("machine").toString(), (path, machine) -> machine + ":" + path);
         Process process = builder.start();
@@ -267,8 +309,16 @@ final class RealCluster implements AutoCloseable {
         return brokers().stream().map(id -> "127.0.0.1:" + clientPort(id)).collect(Collectors.joining(","));
     }
 
+    private Map<String, Object> client(String... keysAndValues) {
+        Map<String, Object> settings = new TreeMap<>(security);
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            settings.put(keysAndValues[i], keysAndValues[i + 1]);
+        }
+        return settings;
+    }
+
     Admin admin() {
-        return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap(),
+        return Admin.create(client(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap(),
             AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, "60000",
             AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, "20000"));
     }
@@ -276,7 +326,7 @@ final class RealCluster implements AutoCloseable {
     /** What the quorum says of itself, asked at the address of a controller; waits until there is a leader. */
     QuorumInfo quorum(String address) throws Exception {
         return patiently("finding the leader", () -> {
-            try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG, address,
+            try (Admin admin = Admin.create(client(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG, address,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, "60000",
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, "20000"))) {
                 return admin.describeMetadataQuorum().quorumInfo().get();
@@ -304,11 +354,19 @@ final class RealCluster implements AutoCloseable {
     }
 
     void createTopic(String name) throws Exception {
+        createTopic(name, new NewTopic(name, 2, (short) 1));
+    }
+
+    /** A topic with one partition, which only one broker holds. */
+    void createTopicOn(String name, int broker) throws Exception {
+        createTopic(name, new NewTopic(name, Map.of(0, List.of(broker))));
+    }
+
+    private void createTopic(String name, NewTopic topic) throws Exception {
         patiently("creating topic " + name, () -> {
             try (Admin admin = admin()) {
                 if (!admin.listTopics().names().get().contains(name)) {
-                    admin.createTopics(List.of(new NewTopic(name, 2, (short) 1).configs(Map.of("retention.ms", "12345678"))))
-                        .all().get();
+                    admin.createTopics(List.of(topic.configs(Map.of("retention.ms", "12345678")))).all().get();
                 }
                 return admin.describeTopics(List.of(name)).allTopicNames().get();
             }
@@ -351,7 +409,7 @@ final class RealCluster implements AutoCloseable {
     /** Writes a record to a topic. */
     void produce(String topic, String value) throws Exception {
         patiently("writing to " + topic, () -> {
-            try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap(),
+            try (KafkaProducer<String, String> producer = new KafkaProducer<>(client("bootstrap.servers", bootstrap(),
                 "max.block.ms", "30000",
                 "delivery.timeout.ms", "60000", "request.timeout.ms", "20000"), new StringSerializer(), new StringSerializer())) {
                 return producer.send(new ProducerRecord<>(topic, 0, null, value)).get();
@@ -362,7 +420,7 @@ final class RealCluster implements AutoCloseable {
     /** Every value in the first partition of a topic. */
     List<String> consume(String topic) throws Exception {
         return patiently("reading from " + topic, () -> {
-            try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", bootstrap(),
+            try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(client("bootstrap.servers", bootstrap(),
                 "default.api.timeout.ms", "60000"),
                 new StringDeserializer(), new StringDeserializer())) {
                 TopicPartition partition = new TopicPartition(topic, 0);
@@ -382,7 +440,7 @@ final class RealCluster implements AutoCloseable {
     @Override
     public void close() {
         try {
-            for (int node : roles.keySet()) {
+            for (int node : nodes()) {
                 stop(node);
             }
         } catch (Exception failure) {

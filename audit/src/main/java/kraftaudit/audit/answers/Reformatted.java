@@ -1,0 +1,56 @@
+package kraftaudit.audit.answers;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.English;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+
+/**
+ * Controllers were formatted again and began another history with the old cluster id, and only observers kept the old one.
+ * Once the new quorum reaches their epoch, they truncate it.
+ *
+ * @param controllers the copies of the old voters, which are in the new history
+ * @param holder      the copy that has the most of the old history
+ */
+public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHistory> controllers, CopyHistory holder) {
+    public Reformatted {
+        controllers = List.copyOf(controllers);
+    }
+
+    /** Every such pair among the histories of a capture. */
+    public static List<Reformatted> among(List<CaptureHistory> clusters) {
+        return clusters.stream().flatMap(old -> clusters.stream().flatMap(anew -> of(old, anew).stream())).toList();
+    }
+
+    /** Empty unless the second history replaced the first. */
+    public static Optional<Reformatted> of(CaptureHistory old, CaptureHistory anew) {
+        if (old == anew || Collections.disjoint(old.clusterIds(), anew.clusterIds())) {
+            return Optional.empty();
+        }
+        Optional<VoterSet> voters = old.main().flatMap(main -> main.spans().stream().reduce((first, last) -> last))
+            .flatMap(VoterSpan::voters);
+        if (voters.isEmpty() || !copiesOf(voters.get(), old).isEmpty()) {
+            return Optional.empty();
+        }
+        List<CopyHistory> controllers = copiesOf(voters.get(), anew);
+        CopyHistory holder = Collections.max(old.copies(), Comparator.comparing(Copies::tip));
+        boolean replaced = controllers.stream().map(copy -> copy.id().nodeId()).distinct().count() >= voters.get().majority()
+            && anew.copies().stream().allMatch(copy -> Copies.tip(copy).compareTo(Copies.tip(holder)) < 0);
+        return replaced ? Optional.of(new Reformatted(old, anew, controllers, holder)) : Optional.empty();
+    }
+
+    private static List<CopyHistory> copiesOf(VoterSet voters, CaptureHistory history) {
+        return history.copies().stream().filter(copy -> copy.id().nodeId().stream().anyMatch(voters::hasId)).toList();
+    }
+
+    /** What to do at once, as one sentence with a full stop. */
+    public String advice() {
+        return "Stop the controllers now (" + English.and(controllers.stream().map(copy -> copy.id().name()).toList())
+            + "), then recover from " + holder.id().name() + ": they were formatted again, and will overwrite its metadata.";
+    }
+}
