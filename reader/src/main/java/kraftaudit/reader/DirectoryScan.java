@@ -64,7 +64,13 @@ public record DirectoryScan(LogDirectory directory, List<Scan> segments, List<Sc
      */
     public boolean readWholeLog() {
         return failures.stream().noneMatch(failure -> failure.file().kind() == FileKind.SEGMENT)
-            && directory.files().stream().noneMatch(DirectoryScan::mayHideRecords);
+            && directory.files().stream().noneMatch(DirectoryScan::mayHideRecords)
+            && notCopied().stream().noneMatch(name -> name.endsWith(".log") || name.equals(FileNames.METADATA_FOLDER));
+    }
+
+    /** Names of the files and folders that the notes of {@code collect} list, but that are missing or incomplete here. */
+    public List<String> notCopied() {
+        return copyNotes.flatMap(FileReading::value).map(notes -> notes.lacking(directory)).orElse(List.of());
     }
 
     private static boolean mayHideRecords(CapturedFile file) {

@@ -21,6 +21,9 @@ final class BranchBuilder {
         for (BranchRecords branch : branches) {
             List<Proof> here = ProofFinder.with(ProofReach.applicable(branch, proofs),
                 ProofReach.shared(branch, branches, proofs));
+            if (branches.size() == 1 && !conflict) {
+                here = ProofFinder.with(here, checkpointsAhead(branch, here, proofs));
+            }
             List<String> on = branch.on().stream().map(r -> r.id().name()).toList();
             bare.add(new Branch(branch.held(), branch.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(here),
                 List.of(), StaticVoterFinder.of(branch, options), branch.contradictions()));
@@ -30,6 +33,13 @@ final class BranchBuilder {
             .thenComparing(Comparator.comparingLong(Branch::provenEnd).reversed()));
         CaptureHistory half = new CaptureHistory(clusterIds, copies, bare, others, conflict, tiedByIdOnly, options);
         return new CaptureHistory(clusterIds, copies, withSpans(half), others, conflict, tiedByIdOnly, options);
+    }
+
+    /** There is one committed history. So if all records of a branch are proven, every later checkpoint continues it. */
+    private static List<Proof> checkpointsAhead(BranchRecords branch, List<Proof> here, List<Proof> all) {
+        long end = here.stream().mapToLong(Proof::endOffset).max().orElse(0);
+        return end < branch.held().endOffset() ? List.of()
+            : all.stream().filter(proof -> proof.kind() == ProofKind.CHECKPOINT && proof.endOffset() > end).toList();
     }
 
     private static List<Branch> withSpans(CaptureHistory half) {

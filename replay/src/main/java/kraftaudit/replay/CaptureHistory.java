@@ -50,6 +50,20 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     }
 
     /**
+     * Exclusive end of what the cluster is proven to have committed. It is that of the main branch, unless a checkpoint is ahead
+     * of a log with undecided records: the checkpoint is committed, but nothing ties it to those records.
+     */
+    public long provenEnd() {
+        return main().map(main -> {
+            int epoch = main.proofs().stream().mapToInt(proof -> proof.epoch().orElse(-1)).max().orElse(-1);
+            long ahead = conflict ? 0 : copies.stream()
+                .flatMap(copy -> copy.checkpoints().stream().filter(c -> c.id().endOffset() > copy.held().endOffset()))
+                .filter(c -> c.id().epoch() >= epoch).mapToLong(c -> c.id().endOffset()).max().orElse(0);
+            return Math.max(main.provenEnd(), ahead);
+        }).orElse(0L);
+    }
+
+    /**
      * Commit status of a record.
      *
      * @param epoch epoch of the record; a record that no copy holds is UNPROVEN

@@ -45,14 +45,25 @@ public record NextCommand(String name, String operand) {
     /** The tool as it was started, so that its advice can be pasted; its own name in reports that are read elsewhere. */
     public static String tool(String paths) {
         String started = System.getenv("KRAFT_AUDIT_NAME");
-        return started == null || started.isBlank() || paths.equals(COPIES) ? "kraft-audit" : quoted(started);
+        return started == null || started.isBlank() || isPlaceholder(paths) ? "kraft-audit" : quoted(started);
     }
 
     /** PATHs, quoted for a shell; {@link #COPIES} if they cannot be typed, or not read again. */
     public static String paths(List<Path> paths) {
         boolean typed = !paths.isEmpty() && paths.stream().map(Path::toString)
             .allMatch(path -> !path.equals("-") && path.codePoints().noneMatch(Character::isISOControl));
-        return typed ? paths.stream().map(path -> quoted(path.toString())).collect(Collectors.joining(" ")) : COPIES;
+        return typed ? paths.stream().map(path -> quoted(path.toString().replaceFirst("^[-@]", "./$0")))
+            .collect(Collectors.joining(" ")) : COPIES;
+    }
+
+    /** PATHs and the words of the options that they were read with: without these, another command could answer otherwise. */
+    public static String paths(List<Path> paths, List<String> options) {
+        return paths(paths) + options.stream().map(word -> " " + quoted(word)).collect(Collectors.joining());
+    }
+
+    /** Whether the PATHs are only {@link #COPIES}, with any options. */
+    public static boolean isPlaceholder(String paths) {
+        return paths.equals(COPIES) || paths.startsWith(COPIES + " --");
     }
 
     private static String quoted(String word) {
@@ -62,7 +73,9 @@ public record NextCommand(String name, String operand) {
     /** For the shell of the system: on Windows, a single quote would be part of the name, and a name never has double ones. */
     static String quoted(String word, boolean windows) {
         if (windows) {
-            return word.matches("[A-Za-z0-9_.:/\\\\-]+") ? word : '"' + word + '"';
+            // No quoting keeps these as text in both cmd and PowerShell.
+            String safe = Quote.visible(word).replaceAll("[$`%!\"\u201c-\u201e]", "?");
+            return word.matches("[A-Za-z0-9_.:/\\\\-]+") ? word : '"' + safe + '"';
         }
         return Quote.shell(word);
     }

@@ -38,7 +38,7 @@ public final class Recovering {
     private Recovering(CaptureHistory history, Branch main) {
         this.history = history;
         this.main = main;
-        this.provenEnd = provenEnd(history, main);
+        this.provenEnd = history.provenEnd();
         this.provenEpoch = history.copies().stream().flatMap(copy -> copy.checkpoints().stream())
             .filter(checkpoint -> !history.conflict() && checkpoint.id().endOffset() == provenEnd)
             .mapToInt(checkpoint -> checkpoint.id().epoch()).max();
@@ -48,18 +48,6 @@ public final class Recovering {
             .forEach(set -> ever.addAll(set.voters()));
         this.everAppended = List.copyOf(ever);
         this.rivals = rivals();
-    }
-
-    /**
-     * Counts checkpoints ahead of their own log too. They may be on no branch, since nothing ties them to a record here, but they
-     * are committed all the same.
-     */
-    private static long provenEnd(CaptureHistory history, Branch main) {
-        int epoch = main.proofs().stream().mapToInt(proof -> proof.epoch().orElse(-1)).max().orElse(-1);
-        long ahead = history.conflict() ? 0 : history.copies().stream()
-            .flatMap(copy -> copy.checkpoints().stream().filter(c -> c.id().endOffset() > copy.held().endOffset()))
-            .filter(c -> c.id().epoch() >= epoch).mapToLong(c -> c.id().endOffset()).max().orElse(0);
-        return Math.max(main.provenEnd(), ahead);
     }
 
     private Optional<VoterSpan> votersAt(long end) {

@@ -301,7 +301,7 @@ final class AuditCommand extends CaptureCommand {
             List<Timeline> timelines = report.clusters().stream().map(cluster -> ClusterLanes.of(capture, cluster)).toList();
             return AnswersText.render(Answers.of(report), timelines, period.of(capture.clusters()), output().style());
         }
-        String paths = NextCommand.paths(input().paths());
+        String paths = NextCommand.paths(input().paths(), readingOptions());
         return details ? AuditText.render(report, paths, output().style())
             : AnswersText.render(Answers.of(report), paths, output().style());
     }

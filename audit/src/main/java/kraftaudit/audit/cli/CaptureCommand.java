@@ -151,4 +151,12 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
         return loaded;
     }
+
+    /** The options that were given about how to read the input, as words of a command line. */
+    List<String> readingOptions() {
+        return spec.mixins().get("input").options().stream().filter(option -> !option.longestName().equals("--jobs"))
+            .flatMap(option -> option.originalStringValues().stream()
+                .map(value -> option.longestName() + (option.typeInfo().isBoolean() && value.equals("true") ? "" : "=" + value)))
+            .toList();
+    }
 }

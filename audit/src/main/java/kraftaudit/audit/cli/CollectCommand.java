@@ -15,9 +15,10 @@ import picocli.CommandLine.Spec;
 @Command(addMethodSubcommands = false, name = "collect", header = "the script that copies the files of a node",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit collect",
     description = {"", "Prints a shell script that copies the metadata log and the small files of a node's log directories",
-        "and writes them as a tar. It runs on the node, needs only sh and tar, and writes nothing there.",
+        "and writes them as a tar. It runs on the node, needs no tar, and writes nothing there.",
+        "It ends with 1 if anything could not be copied. The archive holds credentials: keep it private.",
         "Name each folder of log.dirs and metadata.log.dir, or one that holds them all.", ""},
-    footer = {"", "Examples:",
+    footer = {"", "Examples:", "  umask 077; set -C",
         "  kraft-audit collect | ssh controller1 sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | kubectl exec -i controller1 -- sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit audit controller1.tar controller2.tar controller3.tar"})

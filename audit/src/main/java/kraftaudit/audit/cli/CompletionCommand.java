@@ -11,17 +11,18 @@ import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.cli.ExitCode;
 import kraftaudit.audit.cli.WrongUsage;
 import kraftaudit.audit.dump.Look;
+import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.shell.FishCompletion;
 import kraftaudit.audit.shell.PowerShellCompletion;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import picocli.AutoComplete;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /** Prints completion scripts, made from the same definitions that parse the command line. */
 @Command(addMethodSubcommands = false, name = "completion",
@@ -59,9 +60,9 @@ final class CompletionCommand implements Callable<Integer> {
             return 0
           fi
           names=$(kraft-audit completion --copies "${COMP_WORDS[@]:2}" 2>/dev/null)
-          for word in $names; do
-            case $word in "$cur"*) COMPREPLY+=("$word$suffix") ;; esac
-          done
+          [ -z "$names" ] || while IFS= read -r word; do
+            case $word in "$cur"*) COMPREPLY+=("$(printf %q "$word")$suffix") ;; esac
+          done <<<"$names"
         }
         complete -F _kraft_audit -o default kraft-audit
         """;
@@ -85,11 +86,20 @@ final class CompletionCommand implements Callable<Integer> {
         spec.commandLine().getOut().print(switch (shell.get()) {
             case FISH -> FishCompletion.script(whole);
             case POWERSHELL -> PowerShellCompletion.script(whole);
-            case BASH -> AutoComplete.bash("kraft-audit", whole) + COPIES;
+            case BASH -> bash(whole);
             // The script uses zsh's emulation of bash completion, which needs the completion system of zsh.
-            case ZSH -> "autoload -U +X compinit && compinit\n" + AutoComplete.bash("kraft-audit", whole) + COPIES;
+            case ZSH -> "autoload -U +X compinit && compinit\n" + bash(whole);
         });
         return ExitCode.NOTHING;
+    }
+
+    /**
+     * Picocli's script passes names of files through {@code compgen -W}, which runs any command in them. Without its lines for
+     * files, the shell completes and quotes them itself ({@code -o default}).
+     */
+    private static String bash(CommandLine whole) {
+        return AutoComplete.bash("kraft-audit", whole).replaceAll("(?m)^( *).*(compgen -f|compopt -o filenames).*$", "$1:")
+            + COPIES;
     }
 
     /** Prints the name of each copy. Words of the command line that are not files are left out. */
@@ -98,7 +108,8 @@ final class CompletionCommand implements Callable<Integer> {
         if (paths.isEmpty()) {
             throw new WrongUsage("which shell? " + String.join(", ", Stream.of(Shell.values()).map(Shell::toString).toList()));
         }
-        Look.names(CaptureFinder.find(paths)).stream().distinct().forEach(name -> spec.commandLine().getOut().println(name));
+        Look.names(CaptureFinder.find(paths)).stream().distinct().filter(name -> name.codePoints().noneMatch(Quote::isHidden))
+            .forEach(name -> spec.commandLine().getOut().println(name));
         return ExitCode.NOTHING;
     }
 }

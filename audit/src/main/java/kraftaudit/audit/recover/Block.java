@@ -20,7 +20,8 @@ final class Block {
         [ ! -d /proc/self ] || for f in /proc/[0-9]*/fd/*; do [ ! "$f" -ef "$DATA/.lock" ] || no "Kafka runs on $DATA"; done""";
     /** The epoch that the node knows. */
     static final String EPOCH = """
-        epoch=$(sed -n 's/.*"leaderEpoch": *\\([0-9]*\\).*/\\1/p' "$DATA/__cluster_metadata-0/quorum-state")""";
+        f=$DATA/__cluster_metadata-0/quorum-state; epoch=0
+        [ ! -e "$f" ] || epoch=$(sed -En 's/.*"leaderEpoch": *([0-9]+).*/\\1/p' "$f")""";
     private static final int LONGEST_NAME = 40;
 
     private final RecoveryPlan plan;

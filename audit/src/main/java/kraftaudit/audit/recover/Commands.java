@@ -73,7 +73,7 @@ final class Commands {
 
     /** Starts a node after going back. One that still knows the new quorum would win the next election. */
     String startOnOldLog() {
-        return start(block().keep().add("epoch=0; [ ! -e \"$DATA/__cluster_metadata-0/quorum-state\" ] ||\n  " + Block.EPOCH)
+        return start(block().keep().add(Block.EPOCH)
             .add("[ ! -e \"$keep\" ] && [ \"$epoch\" -lt %s ] || no 'the old metadata log is not back'",
                 plan.addition().epoch()));
     }
@@ -171,8 +171,8 @@ final class Commands {
               rivals=$(find -H "$@" -maxdepth 1 -name "$name.*-stray" |
                 while IFS= read -r d; do if wanted "$d"; then echo "$d"; fi; done)
               [ "$rivals" = "$stray" ] || no "move all but the right one of these out of the log directories: $rivals"
-              if grep -qs "^${name%-*} ${name##*-} [1-9]" "${stray%/*}/log-start-offset-checkpoint"; then
-                no "Kafka would cut $stray at the offset of $name in log-start-offset-checkpoint"; fi
+              if [ -n "$live" ] && grep -qs "^${name%-*} ${name##*-} [1-9]" "${stray%/*}/log-start-offset-checkpoint"; then
+                no "Kafka would cut $stray at the log start of $live: set that to 0 in log-start-offset-checkpoint"; fi
               [ -z "$live" ] || mv "$live" "$live.$(od -An -N16 -tx1 /dev/urandom | tr -d ' \\n')-stray"
               mkdir -p "$OLD"; indexes=$(mktemp -d "$keep-indexes.XXXXXX")
               find "$stray" -name '*.index' -o -name '*.timeindex' | while IFS= read -r f; do mv "$f" "$indexes/"; done
@@ -193,10 +193,11 @@ final class Commands {
             done; echo done""").text();
     }
 
-    /** For a broker that joined the new quorum without a restart, and so has no old log to put back. */
+    /** For a broker that met the new quorum while it kept running, so that its old log knows the new epoch too. */
     String leaveNewQuorum(Block block) {
         return block.ownDirectory().keep().oldIsOutside().stopped().add(Block.EPOCH).add("""
-            [ ! -e "$keep" ] && [ "$epoch" -ge %s ] || no "node $id does not need this"
+            [ ! -e "$keep" ] || no 'put the old metadata log back first'
+            [ "$epoch" -ge %s ] || { echo 'not needed'; exit 0; }
             mkdir -p "$OLD"; after=$(mktemp -d "$keep-undone.XXXXXX"); mv "$DATA/__cluster_metadata-0" "$after/"; echo done""",
             plan.addition().epoch()).text();
     }

@@ -130,7 +130,7 @@ final class GuideBuilder {
         if (!plan.loss().none() && !brokers.isEmpty() && !cutOff() && !stopAll()) {
             say("""
                 Brokers that know lost changes end by themselves in step 4, as soon as they find the new quorum. So have step 5
-                ready when you begin with step 4.""");
+                ready when you begin with step 4. They can also drop records that no copy has: copy them first.""");
         }
         if (former.stream().anyMatch(Node::broker) || plan.voters().stream().anyMatch(NewVoter::alsoBroker)) {
             say("Without a leader, a controller that is a broker too needs five minutes to stop. " + KILL);
@@ -273,7 +273,7 @@ final class GuideBuilder {
         List<Integer> ahead = brokers.stream().filter(Node::ahead).map(Node::id).toList();
         if (!ahead.isEmpty()) {
             say("""
-                Do not skip this on %s: there is metadata from beyond offset %d, where the kept log ends. With it a
+                Do not leave out the `mv` on %s: there is metadata from beyond offset %d, where the kept log ends. With it a
                 broker would stop, or show topics that no longer exist.""", Sentences.ids(ahead), plan.source().endOffset());
         }
         say("Each broker then has a line in the output of the first command. The second one lists partitions that still lack a "
@@ -345,7 +345,7 @@ final class GuideBuilder {
             A node that began with an empty disk has no old log, and stays stopped.""");
         paste(commands.putBack());
         if (!brokers.isEmpty()) {
-            say("A broker that joined without step 5 would wait for the new quorum. Only there, set its metadata log aside:");
+            say("A broker that was running in step 4 still knows the new quorum, and would wait for it. So on each broker:");
             paste(commands.leaveNewQuorum(commands.block().notOn(Stream.concat(voters.stream(), former.stream().map(Node::id))
                 .toList())));
         }

@@ -20,7 +20,7 @@ import kraftaudit.reader.event.Voter;
  *                 records
  * @param topics   names of topics whose creation is lost, so that brokers set their data aside
  * @param leaders  number of partitions that go back to another leader
- * @param isrs     number of partitions that go back to other in-sync replicas
+ * @param isrs     number of partitions that keep their leader, but go back to other in-sync replicas
  */
 public record Loss(boolean none, boolean conflict, long proven, long beyond, long unproven, List<Voter> unseen,
     List<LostChange> changes, long more, boolean replicas, Optional<String> minority, List<String> topics, long leaders,

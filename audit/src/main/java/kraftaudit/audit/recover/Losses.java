@@ -78,7 +78,8 @@ final class Losses {
         return new Loss(false, cluster.conflict(), ranked.lacksProven() + provenCut, beyond,
             ranked.lacksUnproven() + cut - provenCut,
             List.copyOf(unseen.values()), lost.changes(), lost.more(), lost.replicas(), minority, lost.topics(),
-            lost.partitions(Partitions.LEADER), lost.partitions(Partitions.ISR));
+            lost.partitions(change -> change.has(Partitions.LEADER)),
+            lost.partitions(change -> change.has(Partitions.ISR) && !change.has(Partitions.LEADER)));
     }
 
     /** Whether a later leader is none of the voters known here: then the log went on, and changed them. */

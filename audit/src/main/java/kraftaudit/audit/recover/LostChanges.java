@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
@@ -160,9 +161,9 @@ final class LostChanges {
         return of(Kind.PARTITION).anyMatch(change -> change.action() == Action.CHANGED);
     }
 
-    /** How many partitions go back to an older value of an attribute. */
-    long partitions(String attribute) {
-        return of(Kind.PARTITION).filter(change -> change.action() == Action.CHANGED && change.has(attribute))
+    /** How many partitions go back to older values in such a way. */
+    long partitions(Predicate<Change> how) {
+        return of(Kind.PARTITION).filter(change -> change.action() == Action.CHANGED && how.test(change))
             .map(Change::entity).distinct().count();
     }
 

@@ -72,9 +72,9 @@ public final class Sentences {
         RecoveryPlan.Circumstances circumstances = plan.circumstances();
         if (!circumstances.abandoned().isEmpty()) {
             lines.add("""
-                STOP THE CONTROLLERS NOW. Another history with this cluster id is on node %s, as after formatting again. While
+                STOP THE CONTROLLERS NOW. Another history with this cluster id is on %s, as after formatting again. While
                 its quorum runs, it can overwrite the log of %s. Every change in that other history is LOST."""
-                .formatted(ids(circumstances.abandoned()), copy));
+                .formatted((circumstances.abandoned().size() == 1 ? "node " : "nodes ") + ids(circumstances.abandoned()), copy));
         }
         if (circumstances.migrating()) {
             lines.add("""

@@ -89,7 +89,7 @@ public final class AnswersText {
             return false;
         }
         page.heading("What to do");
-        if (paths.equals(NextCommand.COPIES)) {
+        if (NextCommand.isPlaceholder(paths)) {
             page.line(2, 2, COPIES);
         }
         urgent.forEach(finding -> {

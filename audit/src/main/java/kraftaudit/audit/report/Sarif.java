@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.FileState;
@@ -21,7 +23,9 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Place;
+import kraftaudit.replay.copy.CopyHistory;
 
 /**
  * {@code audit} as SARIF 2.1.0 (OASIS): one run with every rule, a result for each finding, every file with its SHA-256, and what
@@ -182,11 +186,24 @@ public final class Sarif {
     private Optional<ObjectNode> location(Finding finding) {
         ObjectNode location = object();
         Where where = finding.where();
-        where.place().filter(place -> !place.file().isEmpty())
+        where.place().filter(place -> !place.file().isEmpty()).or(() -> nearest(where))
             .ifPresent(place -> location.set("physicalLocation", physical(place)));
         Words.locator(finding).ifPresent(locator -> location.putArray("logicalLocations").addObject()
             .put("fullyQualifiedName", locator));
         return location.isEmpty() ? Optional.empty() : Optional.of(location);
+    }
+
+    /** Some consumers refuse a result without a file. It gets the segment with its offset, or another file of its copy. */
+    private Optional<Place> nearest(Where where) {
+        List<CapturedFile> files = report.clusters().stream().map(ClusterReport::cluster).flatMap(cluster -> Stream.concat(
+            cluster.copy(where.copy()).stream().map(CopyHistory::scan),
+            cluster.others().stream().filter(other -> other.id().name().equals(where.copy())).map(other -> other.scan())))
+            .map(scan -> scan.directory().files()).filter(own -> !own.isEmpty()).findFirst().orElse(report.files().files());
+        return files.stream().filter(file -> file.kind() == FileKind.SEGMENT)
+            .filter(file -> file.offset().orElse(0) <= where.offset().orElse(Long.MAX_VALUE))
+            .max(Comparator.comparingLong(file -> file.offset().orElse(0)))
+            .or(() -> files.stream().max(Comparator.comparing(file -> file.kind().used())))
+            .map(file -> new Place(file.name(), 0, 0));
     }
 
     private ObjectNode physical(Place place) {

@@ -56,6 +56,8 @@ public final class MissingFiles {
                             : "could not be read: " + failure.reason());
                     }
                 }
+                node.scan().notCopied().forEach(name -> verdict.broken(Where.copy(node.id().name()), name, "",
+                    "the node had it, but it is missing or incomplete in the archive of collect"));
                 verdict.examined(node.scan().directory().files().size());
                 node.scan().directory().files().stream().filter(file -> file.kind() == FileKind.UNREADABLE && reported.add(file))
                     .forEach(file -> verdict.broken(NOTE, Where.file(node.id().name(), file), file.ownName(), "", notRead(file)));

@@ -18,7 +18,11 @@ public final class PowerShellCompletion {
                     elseif ($word -like '-*') { $options[$command].Keys | Sort-Object }
                     else { $words[$command] }
                 $found | Where-Object { $_ -like "$word*" } |
-                    ForEach-Object { [System.Management.Automation.CompletionResult]::new($_, $_, 'ParameterValue', $_) }
+                    ForEach-Object {
+                    $escaped = [System.Management.Automation.Language.CodeGeneration]::EscapeSingleQuotedStringContent($_)
+                    $text = if ($_ -cmatch '^[A-Za-z0-9_./:-]+$') { $_ } else { "'$escaped'" }
+                    [System.Management.Automation.CompletionResult]::new($text, $_, 'ParameterValue', $_)
+                }
             }
             """;
 

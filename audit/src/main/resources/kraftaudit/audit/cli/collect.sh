@@ -3,21 +3,42 @@
 #     kraft-audit collect | ssh NODE sh -s -- LOG_DIRECTORY... >NODE.tar
 #
 # LOG_DIRECTORY is each of log.dirs and metadata.log.dir in the settings of the node, or a folder that holds them. Topic data
-# is left out. Writes nothing on the node, and needs only sh, tar and the small tools that every system has.
+# is left out. Writes nothing on the node, and needs only sh and coreutils or BusyBox: many images have no tar.
+# Ends with 1 if anything could not be copied. The archive then holds the rest, and says what it lacks.
 
 is_log_directory() {
     [ -f "$1/meta.properties" ] || [ -d "$1/__cluster_metadata-0" ]
+}
+
+is_closed() {
+    [ -d "$1" ] && { [ ! -r "$1" ] || [ ! -x "$1" ]; }
 }
 
 now() {
     date -u +%Y-%m-%dT%H:%M:%SZ
 }
 
-# files FOLDER: length and name of each file in it
-files() {
-    ls -lnA "$1" 2>/dev/null | while read -r mode links user group length month day time name; do
-        case $mode in -*) echo "file $length $name" ;; esac
-    done
+# plain TEXT: on one line, and fit to be a name in the archive
+plain() {
+    case $1 in *[!\ -~]* | *\\*) printf '%s' "$1" | tr '\001-\037\177\\' '?' ;; *) printf '%s' "$1" ;; esac
+}
+
+# note LINE: one more line for the notes of the current log directory
+note() {
+    notes="$notes$1
+"
+}
+
+# failed NAME: says it here, and to whoever reads the archive
+failed() {
+    printf 'kraft-audit collect: could not copy %s\n' "$(plain "$1")" >&2
+    note " failed $(plain "$1")"
+    result=1
+}
+
+# length FILE
+length() {
+    ls -lnLd "$1" 2>/dev/null | { read -r mode links user group bytes rest && echo "$bytes"; }
 }
 
 # lock LOG_DIRECTORY: a running Kafka holds a lock on the file .lock, and removes the file when it stops in order. Linux lists
@@ -25,81 +46,118 @@ files() {
 lock() {
     [ -f "$1/.lock" ] || { echo free; return; }
     [ -r /proc/locks ] || { echo unknown; return; }
-    set -- $(ls -i "$1/.lock")
+    set -- $(cd "$1" && ls -i .lock)
     while read -r number kind mode access process file range; do
         case $file in *:"$1") echo "held by process $process"; return ;; esac
     done </proc/locks
     case $(ls -l /proc/self/ns/pid) in *'pid:[4026531836]') echo free ;; *) echo unknown ;; esac
 }
 
-# state LOG_DIRECTORY...: what may change while the files are read
+# state LOG_DIRECTORY: what may change while the files are read
 state() {
-    for directory; do
-        echo "$directory at $(now)"
-        echo "$directory lock $(lock "$directory")"
-        files "$directory/__cluster_metadata-0" | while read -r line; do echo "$directory $line"; done
+    echo " at $(now)"
+    echo " lock $(lock "$1")"
+    for file in "$1"/__cluster_metadata-0/*; do
+        [ -f "$file" ] && size=$(length "$file") && printf ' file %s %s\n' "$size" "$(plain "${file##*/}")"
     done
 }
 
-# pack LOG_DIRECTORY...: writes the tar. Each log is read before the quorum-state beside it: in the other order, the log could
-# hold what the node acknowledged in a later epoch than quorum-state names.
-pack() {
-    directories=$#
-    for directory; do
-        for file in "$directory"/__cluster_metadata-0/*.log*; do set -- "$@" "$file"; done
-    done
-    for directory; do
-        for file in "$directory"/__cluster_metadata-0/* "$directory"/*checkpoint "$directory"/.kafka_cleanshutdown "$directory"/.lock; do
-            # the index of the segment that is written to has 10 MiB of zeros
-            case ${file##*/} in *.log* | *.index | *.timeindex | quorum-state) ;; *) set -- "$@" "$file" ;; esac
-        done
-    done
-    for directory; do set -- "$@" "$directory/__cluster_metadata-0/quorum-state" "$directory/meta.properties"; done
-    shift "$directories"
-    for file; do
-        shift
-        [ ! -f "$file" ] || set -- "$@" "${file#/}"
-    done
-    cd / && tar -chvf - "$@"
+# ---- the tar format ----
+
+cannot_write() {
+    echo "kraft-audit collect: could not write the archive" >&2
+    exit 1
 }
 
-# field TEXT LENGTH: a field of a tar header
-field() {
-    printf '%s' "$1"
-    dd if=/dev/zero bs=1 count=$(($2 - ${#1})) 2>/dev/null
+zeros() {
+    [ "$1" = 0 ] || head -c "$1" /dev/zero || cannot_write
 }
 
-# member FOLDER NAME TEXT: a file that the node does not have, as one more tar
-member() {
-    size=$(printf '%s\n' "$3" | wc -c)
-    size=$(printf '%011o' "$size")
+# pad LENGTH: fills the last block
+pad() {
+    zeros $(((512 - $1 % 512) % 512))
+}
+
+# block NAME LENGTH TIME TYPE: a header, for a name of at most 100 bytes. Only the owner may read what is unpacked.
+block() {
     # the sum of all bytes of the header, with spaces in place of the sum
     sum=256
-    rest=$1${2}000064400000000000000${size}000000000000ustar00
-    while [ -n "$rest" ]; do
-        sum=$((sum + $(printf '%d' "'${rest%"${rest#?}"}")))
-        rest=${rest#?}
-    done
-    field "$2" 100
-    field 0000644 8
-    field 0000000 8
-    field 0000000 8
-    field "$size" 12
-    field 00000000000 12
-    field "$(printf '%06o' "$sum")" 7
-    field ' 0' 102
-    field ustar 6
-    field 00 82
-    field "$1" 167
-    printf '%s\n' "$3"
-    field '' $(((512 - 0$size % 512) % 512 + 1024))
+    for byte in $(printf '%s000060000000000000000%011o%011o%sustar00' "$@" | od -An -v -tu1); do sum=$((sum + byte)); done
+    printf '%s' "$1"
+    zeros $((100 - $(printf '%s' "$1" | wc -c)))
+    printf '%s\000%s\000%s\000%011o\000%011o\000%06o\000 %s' 0000600 0000000 0000000 "$2" "$3" "$sum" "$4"
+    zeros 100
+    printf 'ustar\000%s' 00
+    zeros 247
 }
 
-# of LOG_DIRECTORY: only the lines about it
-of() {
-    while IFS= read -r line; do
-        case $line in "$1 "* | "$1/"*) printf '%s\n' "${line#"$1"}" ;; esac
+# header NAME LENGTH TIME: a long name is an entry of its own, as in GNU tar
+header() {
+    long=$(($(printf '%s' "$1" | wc -c) + 1))
+    if [ "$long" -gt 100 ]; then
+        block ././@LongLink "$long" 0 L
+        printf '%s\000' "$1"
+        pad "$long"
+        set -- long-name "$2" "$3"
+    fi
+    block "$1" "$2" "$3" 0
+}
+
+# content FILE: the file that is open as 4, so that Kafka may rename or replace it meanwhile. The entry always gets the length
+# that its header says, or all later entries would be lost too.
+content() {
+    size=$(length /dev/fd/4 || length "$1") && [ "$size" -lt 8589934592 ] || return 1
+    header "$(plain "${1#/}")" "$size" "$(date -r "$1" +%s 2>/dev/null || echo 0)"
+    [ "$size" != 0 ] || return 0
+    short=$({ { head -c "$size" <&4 || echo yes >&5; cat /dev/zero 2>/dev/null; } | head -c "$size" >&3; } 5>&1) || cannot_write
+    pad "$size"
+    [ -z "$short" ] && [ "$(length /dev/fd/4 || length "$1")" -ge "$size" ]
+}
+
+# ---- one log directory ----
+
+# copy FILE...
+copy() {
+    for file; do
+        if [ -f "$file" ] && content "$file" 4<"$file"; then
+            note "$(plain "${file#"$directory"}") read $(now)"
+        elif [ -f "$file" ] || [ -L "$file" ]; then
+            failed "$file"
+        else
+            # a segment or checkpoint that was there a moment ago
+            case ${file##*/} in [0-9]*.log | [0-9]*.checkpoint) failed "$file" ;; esac
+        fi
     done
+}
+
+# pack LOG_DIRECTORY: the log is read before the quorum-state beside it. In the other order, the log could hold what the node
+# acknowledged in a later epoch than quorum-state names.
+pack() {
+    directory=$1 log=$1/__cluster_metadata-0 notes=
+    note "kraft-audit collect 1"
+    note "host $(plain "$(uname -n)")"
+    note "directory $(plain "$1")"
+    note "$unseen$(state "$1")"
+    if is_closed "$log" || { [ -L "$log" ] && [ ! -d "$log" ]; }; then failed "$log"; fi
+    copy "$log"/*.log*
+    for other in "$log"/* "$1"/*checkpoint "$1"/.kafka_cleanshutdown "$1"/.lock; do
+        # the index of the segment that is written to has 10 MiB of zeros
+        case ${other##*/} in *.log* | *.index | *.timeindex | quorum-state) ;; *) copy "$other" ;; esac
+    done
+    copy "$log/quorum-state" "$1/meta.properties"
+    note "$(state "$1")"
+    size=$(($(printf '%s' "$notes" | wc -c)))
+    header "$(plain "${1#/}/kraft-audit-collect.txt")" "$size" "$(date +%s)"
+    printf '%s' "$notes"
+    pad "$size"
+}
+
+# is_among FOLDER COUNT WORD...: whether it is one of the folders after the first COUNT words, by whatever name
+is_among() {
+    wanted=$1
+    shift $(($2 + 2))
+    for known; do [ ! "$known" -ef "$wanted" ] || return 0; done
+    return 1
 }
 
 collect() {
@@ -107,40 +165,38 @@ collect() {
         echo "usage: kraft-audit collect | ssh NODE sh -s -- LOG_DIRECTORY... >NODE.tar" >&2
         return 2
     fi
-    LC_ALL=C
-    export LC_ALL
-    given=$#
+    for tool in cat date head ls od tr uname wc; do
+        command -v "$tool" >/dev/null || { echo "kraft-audit collect: this node has no $tool" >&2; return 1; }
+    done
+    export LC_ALL=C
+    unset CDPATH BLOCK_SIZE LS_BLOCK_SIZE
+    given=$# result=0 notes=
     while [ "$given" -gt 0 ]; do
-        count=$#
-        folder=$(cd "$1" && pwd) || return 2
+        folder=$(cd -- "$1" && pwd) || return 2
+        found=
         for directory in "$folder" "$folder"/* "$folder"/*/*; do
+            if is_closed "$directory" && [ "${directory##*/}" != lost+found ] && ! is_log_directory "${directory%/*}"; then
+                failed "$directory"
+            fi
             if is_log_directory "$directory"; then
-                set -- "$@" "$directory"
+                found=yes
+                is_among "$directory" "$given" "$@" || set -- "$@" "$directory"
                 [ "$directory" != "$folder" ] || break
             fi
         done
-        [ $# -gt "$count" ] || { echo "no Kafka log directory in $folder" >&2; return 2; }
+        [ -n "$found" ] || { printf 'no Kafka log directory in %s\n' "$(plain "$folder")" >&2; return 2; }
         shift
         given=$((given - 1))
     done
-    exec 3>&1
-    before=$(state "$@")
-    read=$(pack "$@" 2>&1 >&3 | while IFS= read -r line; do
-        case $line in
-            *"as we read it"*) ;;
-            tar:*) printf '%s\n' "$line" >&2 ;;
-            *) echo "/$line read $(now)" ;;
-        esac
-    done)
-    after=$(state "$@")
-    for directory; do
-        member "${directory#/}" kraft-audit-collect.txt "$(
-            echo "kraft-audit collect 1"
-            echo "host $(uname -n)"
-            echo "directory $directory"
-            printf '%s\n' "$before" "$read" "$after" | of "$directory"
-        )"
+    # The log holds credentials.
+    [ ! -f /dev/fd/3 ] || chmod go= /dev/fd/3 2>/dev/null
+    unseen=$notes
+    for each; do
+        pack "$each"
+        unseen=
     done
+    zeros 1024
+    return "$result"
 }
 
-collect "$@" </dev/null
+collect "$@" </dev/null 3>&1

@@ -3,6 +3,7 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,9 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.quote.Shell;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -126,6 +130,52 @@ class CollectTest {
         } finally {
             System.setIn(before);
         }
+    }
+
+    /** A shell with only the tools that the script asks for. Its head cannot read from a file with "unreadable" in it. */
+    private List<String> bareShell() throws IOException {
+        Path bin = Files.createDirectories(folder.resolve("bin"));
+        for (String tool : List.of("sh", "cat", "date", "ls", "od", "tr", "uname", "wc")) {
+            Files.createSymbolicLink(bin.resolve(tool), Shell.find(tool).orElseThrow());
+        }
+        Files.writeString(bin.resolve("head"), "#!/bin/sh\ncase $(ls -l /dev/fd/0) in *unreadable*) exit 1 ;; esac\nexec "
+            + Shell.find("head").orElseThrow() + " \"$@\"\n").toFile().setExecutable(true);
+        return List.of("env", "PATH=" + bin, "sh");
+    }
+
+    private List<String> unread(Path capture) throws Exception {
+        return Ran.run("audit", "--format", "json", capture.toString()).json().findParents("subject").stream()
+            .filter(finding -> finding.toString().contains("archive of collect")).map(finding -> finding.get("subject").asText())
+            .distinct().toList();
+    }
+
+    @Test
+    void withoutTarWithALongPathAndADirectoryNamedTwice() throws Exception {
+        Path deep = Files.move(node, Files.createDirectories(folder.resolve("a".repeat(174))).resolve("b\\n\n%s".repeat(30)));
+        Ended ended = collect(bareShell(), deep.toString(), deep + "/node1", deep + "/node1/../node1");
+        assertEquals("0", ended.code() + ended.err());
+        assertTrue(Ran.run("compare", folder + "/out.tar").out().contains(": 2 copies"));
+        assertEquals(List.of(), unread(folder.resolve("out.tar")));
+    }
+
+    @Test
+    void aFailureIsLoudOnBothSides() throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/self")));
+        Files.writeString(node.resolve("node1/unreadable-checkpoint"), "0");
+        Files.move(node.resolve("node2/__cluster_metadata-0"), folder.resolve("unmounted"));
+        Files.createSymbolicLink(node.resolve("node2/__cluster_metadata-0"), folder.resolve("nothing"));
+        Ended ended = collect(bareShell(), node.toString());
+        assertEquals(1, ended.code());
+        assertEquals(2, ended.err().lines().filter(line -> line.contains("could not copy")).count(), ended.err());
+        assertEquals(Set.of("unreadable-checkpoint", "__cluster_metadata-0"), Set.copyOf(unread(folder.resolve("out.tar"))));
+    }
+
+    @Test
+    void tarUnpacksItAndAFileThatGoesMissingIsAFinding() throws Exception {
+        collect(List.of("sh"), node.toString());
+        assertEquals(new Shell(0, ""), Shell.run("sh", folder, Map.of(), "mkdir x; tar -xmf out.tar -C x"));
+        Files.delete(Path.of(folder + "/x" + node + "/node1/__cluster_metadata-0/leader-epoch-checkpoint"));
+        assertEquals(List.of("leader-epoch-checkpoint"), unread(folder.resolve("x")));
     }
 
     @Test

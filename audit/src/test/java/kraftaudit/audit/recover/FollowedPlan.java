@@ -109,7 +109,8 @@ final class FollowedPlan {
         for (int node : cluster.nodes()) {
             if (changed.remove(node)) {
                 cluster.run(node, blocks.step(BACK).get(1));
-            } else if (!cluster.controllers().contains(node)) {
+            }
+            if (!cluster.controllers().contains(node)) {
                 cluster.run(node, blocks.step(BACK).get(2));
             }
             paste(node, cluster.brokers().contains(node) ? blocks.with(BACK, STRAYS) : List.of());

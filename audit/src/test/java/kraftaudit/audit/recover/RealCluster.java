@@ -119,7 +119,7 @@ final class RealCluster implements AutoCloseable {
 
     /** The port for clients of a node that is both. */
     private int clientPort(int node) {
-        return roles.get(node).equals("broker") ? port(node) : port(node) + 50;
+        return roles.get(node).equals("broker") ? port(node) : basePort + node + 50;
     }
 
     void move(int node, int port) {

@@ -91,7 +91,7 @@ class SarifTest {
             assertEquals(place.length(), physical.path("region").path("byteLength").asLong());
             assertTrue(place.position() + place.length() <= artifact.path("length").asLong(), place::toString);
         });
-        assertEquals(finding.where().place().filter(p -> !p.file().isEmpty()).isPresent(), !physical.isMissingNode());
+        assertTrue(physical.path("artifactLocation").has("index"), finding::toString);
     }
 
     /** The schema is really applied: it refuses what it forbids. */

@@ -25,6 +25,7 @@ final class CopyNotesFile {
     private final List<String> locks = new ArrayList<>();
     private final List<SortedMap<String, Long>> files = new ArrayList<>();
     private final List<String> read = new ArrayList<>();
+    private final List<String> failed = new ArrayList<>();
 
     private CopyNotesFile() {
     }
@@ -53,7 +54,7 @@ final class CopyNotesFile {
             case "host" -> host = line.substring("host ".length());
             case "directory" -> folder = line.substring("directory ".length());
             case "" -> state(line, words);
-            default -> read.add(words[0]);
+            default -> read.add(line.replaceFirst(" read \\S+$", ""));
         }
     }
 
@@ -63,6 +64,7 @@ final class CopyNotesFile {
                 looks.add(Instant.parse(words[2]));
                 files.add(new TreeMap<>());
             }
+            case "failed" -> failed.add(line.substring(" failed ".length()));
             case "lock" -> locks.add(line);
             case "file" -> files.get(files.size() - 1).put(words[3], Long.parseLong(words[2]));
             default -> {
@@ -82,6 +84,7 @@ final class CopyNotesFile {
         file.says("host", host);
         file.says("directory", folder);
         file.says("kafka", kafka.name().toLowerCase(Locale.ROOT));
-        return new CopyNotes(host, folder, looks.get(0), looks.get(1), kafka, inOrder, files.get(0), files.get(1));
+        return new CopyNotes(host, folder, looks.get(0), looks.get(1), kafka, inOrder, files.get(0), files.get(1),
+            read.stream().map(name -> name.substring(name.lastIndexOf('/') + 1)).toList(), failed);
     }
 }

@@ -1,15 +1,21 @@
 package kraftaudit.reader.record;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
 import kraftaudit.reader.record.RecordSchema.Field;
 import kraftaudit.reader.record.RecordSchema.Kind;
 import kraftaudit.reader.record.RecordSchema.Secret;
 
 /**
- * Which values are printed only on request. A copied log does not say which settings a broker treats as passwords, so names
- * decide. They cover all of Kafka's own settings of type PASSWORD.
+ * Which values are printed only on request. For settings the rule is Kafka's: a value is secret unless Kafka defines the
+ * setting, with another type than PASSWORD. Plug-ins can keep credentials under any name.
  */
 final class Secrets {
     /** Replaces a masked value. Kafka's own {@code RecordRedactor} uses the same word. */
@@ -22,27 +28,34 @@ final class Secrets {
     private static final List<String> FIELDS = List.of("salt", "storedkey", "serverkey", "hmac", "password", "secret",
         "passphrase", "privatekey");
 
-    /** What the name of a secret setting can contain, and how it can end. Other separators count as dots. */
-    private static final List<String> WITHIN = List.of("password", "passwd", "passphrase", "secret", "jaas", "hmac",
-        "keystore.certificate", "truststore.certificate");
-    private static final List<String> AT_END = List.of("key", ".pass", ".pwd", ".token", ".credential", ".credentials",
-        ".user.info", ".connection.string");
-
     private Secrets() {
+    }
+
+    /** Kafka's definitions, which {@code samples/harness/config-types} writes. Loaded when the first setting is read. */
+    private static final class Defined {
+        /** What comes before a setting for one listener, or for one SASL mechanism of a listener. */
+        static final Pattern OF_LISTENER = Pattern.compile("^listener\\.name\\.[^.]*\\.([^.]+\\.(?=(connections\\.max\\.reauth"
+            + "\\.ms|sasl\\.login\\.class|sasl\\.(login|server)\\.callback\\.handler\\.class)$))?");
+        static final Set<String> SHOWN = shown();
+
+        private static Set<String> shown() {
+            Set<String> shown = new HashSet<>();
+            Set<String> passwords = new HashSet<>();
+            try (InputStream in = Secrets.class.getResourceAsStream("config-types")) {
+                for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
+                    (line.contains(" PASSWORD") ? passwords : shown).add(line.substring(0, line.indexOf(' ')));
+                }
+            } catch (IOException unreadable) {
+                throw new UncheckedIOException(unreadable);
+            }
+            shown.removeAll(passwords);
+            return shown;
+        }
     }
 
     /** Whether the value of a setting with this name is masked. An example is {@code listener.name.internal.ssl.keystore.key}. */
     static boolean isSecretSetting(String name) {
-        String plain = name.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
-        if (hasOne(WITHIN, plain)) {
-            return true;
-        }
-        for (String end : AT_END) {
-            if (plain.endsWith(end)) {
-                return true;
-            }
-        }
-        return false;
+        return !Defined.SHOWN.contains(name) && !Defined.SHOWN.contains(Defined.OF_LISTENER.matcher(name).replaceFirst(""));
     }
 
     private static boolean hasOne(List<String> parts, String text) {

@@ -1,10 +1,12 @@
 package kraftaudit.fleet;
 
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Serializable;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,8 +30,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Value;
 import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.fs.FileStatus;
-import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.security.AccessControlException;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 
@@ -38,6 +39,7 @@ final class AuditedCapture implements Serializable {
     private static final long serialVersionUID = 1;
 
     private final StoredCapture stored;
+    private final transient LocalCopy copy = new LocalCopy();
     private final Map<Table, ArrayList<Row>> rows = new EnumMap<>(Table.class);
 
     private AuditedCapture(StoredCapture stored) {
@@ -52,45 +54,34 @@ final class AuditedCapture implements Serializable {
     }
 
     /**
-     * Copies a capture to this executor, audits it and deletes the copy. Whatever goes wrong becomes a row and fails nothing
-     * else.
+     * Copies a capture to this executor, audits it and deletes the copy. What is wrong with the capture becomes a row.
+     *
+     * @throws IOException if the storage fails in a way that may pass, so that Spark tries the task again
      */
-    static AuditedCapture of(StoredCapture stored, Configuration hadoop) {
+    static AuditedCapture of(StoredCapture stored, Configuration hadoop) throws IOException {
         AuditedCapture audited = new AuditedCapture(stored);
-        Path folder = null;
+        Path folder = Files.createTempDirectory("kraft-audit-fleet").toRealPath();
         try {
-            folder = Files.createTempDirectory("kraft-audit-fleet");
+            audited.copy.fetch(stored, hadoop, folder);
             try {
-                Path local = folder.resolve(stored.name());
-                org.apache.hadoop.fs.Path remote = new org.apache.hadoop.fs.Path(stored.location());
-                FileSystem files = remote.getFileSystem(hadoop);
-                copy(files, files.getFileStatus(remote), local);
-                audited.audit(local);
-            } finally {
-                delete(folder);
+                audited.audit(folder.resolve(stored.name()));
+            } catch (Exception | StackOverflowError | OutOfMemoryError problem) {
+                audited.failed(problem, folder);
             }
-        } catch (Exception | StackOverflowError | OutOfMemoryError problem) {
-            audited.rows.values().forEach(List::clear);
-            // An unreadable capture is told in a sentence, without the folder that has already gone.
-            boolean unreadable = problem instanceof NothingFound || problem instanceof ArchiveRefused;
-            audited.add(Table.ANSWERS, "", null, null, null, null, null, null, null, null,
-                (unreadable ? problem.getMessage() : problem.toString()).replace(folder + File.separator, ""));
+        } catch (FileNotFoundException | AccessDeniedException | AccessControlException | InvalidPathException lasting) {
+            audited.failed(lasting, folder);
+        } finally {
+            delete(folder);
         }
         return audited;
     }
 
-    /** Hadoop's own way of copying to a local folder starts a process for each file, to set its permissions. */
-    private static void copy(FileSystem files, FileStatus from, Path to) throws IOException {
-        if (from.isDirectory()) {
-            Files.createDirectory(to);
-            for (FileStatus inside : files.listStatus(from.getPath())) {
-                copy(files, inside, to.resolve(inside.getPath().getName()));
-            }
-        } else {
-            try (InputStream in = files.open(from.getPath())) {
-                Files.copy(in, to);
-            }
-        }
+    private void failed(Throwable problem, Path folder) {
+        rows.values().forEach(List::clear);
+        // An unreadable capture is told in a sentence, without the folder that will be gone.
+        boolean unreadable = problem instanceof NothingFound || problem instanceof ArchiveRefused;
+        add(Table.ANSWERS, "", null, null, null, null, null, null, null, null,
+            (unreadable ? problem.getMessage() : problem.toString()).replace(folder + File.separator, ""));
     }
 
     private void audit(Path local) throws Exception {
@@ -136,8 +127,9 @@ final class AuditedCapture implements Serializable {
     }
 
     private void add(Table table, String clusterId, Object... values) {
-        List<Object> row = new ArrayList<>(List.of(stored.day(), stored.name(), clusterId));
+        List<Object> row = new ArrayList<>(List.of(stored.day(copy.newest()), stored.name(), clusterId));
         row.addAll(Arrays.asList(values));
+        row.addAll(List.of(stored.location(), copy.newest(), copy.bytes()));
         rows.get(table).add(RowFactory.create(row.toArray()));
     }
 

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import kraftaudit.audit.timeline.Row;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.SaveMode;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.storage.StorageLevel;
@@ -48,16 +50,28 @@ public final class Fleet {
         audited.count();
         for (Table table : Table.values()) {
             // A file for each core instead of one for each capture: small files take longer to write than to audit.
-            spark.createDataFrame(audited.flatMap(capture -> capture.rows(table).iterator())
-                .coalesce(context.defaultParallelism()), table.schema())
-                .write().mode(SaveMode.Overwrite).option("partitionOverwriteMode", "dynamic").partitionBy(Table.DAY)
-                .parquet(tables + "/" + table.name().toLowerCase(Locale.ROOT));
+            Dataset<Row> rows = spark.createDataFrame(audited.flatMap(capture -> capture.rows(table).iterator())
+                .coalesce(context.defaultParallelism()), table.schema());
+            Path folder = new Path(tables, table.name().toLowerCase(Locale.ROOT));
+            (folder.getFileSystem(hadoop).exists(folder) ? onlyNew(rows, table, folder) : rows)
+                .write().mode(SaveMode.Append).partitionBy(Table.DAY).parquet(folder.toString());
         }
         int problem = Table.ANSWERS.schema().fieldIndex("problem");
         long unread = audited.flatMap(capture -> capture.rows(Table.ANSWERS).iterator())
             .filter(row -> !row.isNullAt(problem)).count();
         audited.unpersist();
         System.out.println(stored.size() + " captures, " + unread + " of them could not be read. The tables are in " + tables);
+    }
+
+    /** Leaves out the captures that a table has. Rows of version 1 have no location; day, name and cluster identify them. */
+    private static Dataset<Row> onlyNew(Dataset<Row> rows, Table table, Path folder) {
+        Dataset<Row> stored = rows.sparkSession().read().schema(table.schema()).parquet(folder.toString());
+        return without(without(rows, stored, "location", "stored_at", "stored_bytes", "cluster_id"),
+            stored.filter("location is null"), Table.DAY, "capture", "cluster_id");
+    }
+
+    private static Dataset<Row> without(Dataset<Row> rows, Dataset<Row> stored, String... key) {
+        return rows.join(stored.selectExpr(key).distinct(), key, "left_anti").selectExpr(rows.columns());
     }
 
     private static List<StoredCapture> list(Path folder, Configuration hadoop) throws IOException {

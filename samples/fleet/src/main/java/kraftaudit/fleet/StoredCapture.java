@@ -9,11 +9,11 @@ import java.time.ZoneOffset;
  *
  * @param location full path, with the scheme of its file system
  * @param name     of the folder or archive
- * @param storedAt milliseconds since 1970
+ * @param storedAt milliseconds since 1970, as the listing says; used only if it has no file
  */
 record StoredCapture(String location, String name, long storedAt) implements Serializable {
     /** The partition of the tables that its rows belong to, such as {@code 2026-12-17}. */
-    String day() {
-        return Instant.ofEpochMilli(storedAt).atZone(ZoneOffset.UTC).toLocalDate().toString();
+    String day(long newestFile) {
+        return Instant.ofEpochMilli(newestFile > 0 ? newestFile : storedAt).atZone(ZoneOffset.UTC).toLocalDate().toString();
     }
 }

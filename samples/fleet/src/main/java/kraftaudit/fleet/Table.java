@@ -29,7 +29,9 @@ enum Table {
     private final StructType schema;
 
     Table(StructType schema) {
-        this.schema = schema;
+        // These tell a capture from its namesake in another source, and from an earlier state of itself.
+        this.schema = schema.add("location", DataTypes.StringType).add("stored_at", DataTypes.LongType)
+            .add("stored_bytes", DataTypes.LongType);
     }
 
     StructType schema() {

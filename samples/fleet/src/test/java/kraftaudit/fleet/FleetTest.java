@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
+import org.apache.hadoop.fs.FSDataInputStream;
+import org.apache.hadoop.fs.RawLocalFileSystem;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
@@ -28,8 +34,7 @@ class FleetTest {
         copy("reconfiguration", captures);
         Files.writeString(captures.resolve("broken.tar.gz"), "not an archive");
         Path tables = folder.resolve("tables");
-        try (SparkSession spark = SparkSession.builder().master("local[2]").appName("test").config("spark.ui.enabled", false)
-            .getOrCreate()) {
+        try (SparkSession spark = spark()) {
             Fleet.run(spark, captures.toUri().toString(), tables.toUri().toString());
 
             Dataset<Row> answers = spark.read().parquet(tables + "/answers");
@@ -50,11 +55,75 @@ class FleetTest {
         }
     }
 
+    private static SparkSession spark() {
+        return SparkSession.builder().master("local[2,2]").appName("test").config("spark.ui.enabled", false)
+            .config("spark.driver.host", "127.0.0.1").config("spark.sql.shuffle.partitions", 2)
+            .config("spark.hadoop.fs.flaky.impl", Flaky.class.getName()).getOrCreate();
+    }
+
+    /** Local files, of which the first cannot be opened at the first attempt. */
+    public static final class Flaky extends RawLocalFileSystem {
+        private static final AtomicBoolean FAILED = new AtomicBoolean();
+
+        @Override
+        public URI getUri() {
+            return URI.create("flaky:///");
+        }
+
+        @Override
+        public FSDataInputStream open(org.apache.hadoop.fs.Path file, int buffer) throws IOException {
+            if (!FAILED.getAndSet(true)) {
+                throw new IOException("503 Slow Down");
+            }
+            return super.open(file, buffer);
+        }
+    }
+
+    /** The tables of version 1 are those of lost-voter-change, stored on the same day. */
+    @Test
+    void tablesOnlyGrow() throws IOException {
+        Path tables = folder.resolve("tables");
+        copy(SAMPLES.resolve("fleet/src/test/resources/tables-1"), tables);
+        copy(SAMPLES.resolve("lost-voter-change"), folder.resolve("a/lost-voter-change"));
+        copy(SAMPLES.resolve("finds/settings-and-acls"), folder.resolve("a/at 02:13"));
+        copy(SAMPLES.resolve("finds/settings-and-acls"), folder.resolve("b/at 02:13"));
+        Files.move(folder.resolve("a/at 02:13/node1"), folder.resolve("a/at 02:13/host:1"));
+        Files.setLastModifiedTime(Files.writeString(folder.resolve("a/at 02:13/note 02:14"), ""), FileTime.fromMillis(1));
+        try (SparkSession spark = spark()) {
+            List<String> old = rows(spark, tables);
+            Fleet.run(spark, folder + "/a", tables.toString());
+            Fleet.run(spark, "flaky://" + folder + "/b", tables.toString());
+            assertTrue(Flaky.FAILED.get());
+            assertEquals("[[2026-12-17,at 02:13,null], [2026-12-17,at 02:13,null], [2026-12-17,lost-voter-change,null]]",
+                spark.read().parquet(tables + "/answers").selectExpr("string(day)", "capture", "problem").orderBy("capture")
+                    .collectAsList().toString());
+            List<String> all = rows(spark, tables);
+            assertTrue(old.size() > 4 && all.containsAll(old));
+            assertTrue(all.toString().contains("confluent.license") && !all.toString().contains("CANARY"));
+            Fleet.run(spark, folder + "/a", tables.toString());
+            assertEquals(all, rows(spark, tables));
+        }
+    }
+
+    private static List<String> rows(SparkSession spark, Path tables) {
+        return Stream.of(Table.values()).flatMap(table -> spark.read().schema(table.schema())
+            .parquet(tables + "/" + table.name().toLowerCase(Locale.ROOT)).collectAsList().stream()).map(Row::toString).sorted()
+            .toList();
+    }
+
     private static void copy(String sample, Path captures) throws IOException {
-        Path from = SAMPLES.resolve(sample);
+        copy(SAMPLES.resolve(sample), captures.resolve(sample));
+    }
+
+    /** Folders get the present time, as in S3A. */
+    private static void copy(Path from, Path to) throws IOException {
+        Files.createDirectories(to.getParent());
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(f -> !from.relativize(f).startsWith("expected")).toList()) {
-                Files.copy(file, captures.resolve(sample).resolve(from.relativize(file).toString()));
+                Path copy = Files.copy(file, to.resolve(from.relativize(file).toString()));
+                if (Files.isRegularFile(copy)) {
+                    Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2026-12-17T12:00:00Z")));
+                }
             }
         }
     }
