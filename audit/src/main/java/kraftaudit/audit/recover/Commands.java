@@ -62,6 +62,10 @@ final class Commands {
 
     /** Starts a node whose old log was set aside, or that was formatted. */
     String startWithoutOldLog(Block block) {
+        if (plan.dynamic() && !plan.circumstances().migrating()) {
+            // Former voters with empty logs would elect each other.
+            block.add("[ -z \"$(value controller.quorum.voters \"$CONFIG\")\" ] || no 'controller.quorum.voters is still set'");
+        }
         return start(block.keep().add("[ -e \"$keep/done\" ] || no 'the old metadata log was not set aside'"));
     }
 
@@ -184,13 +188,14 @@ final class Commands {
     /** Undoes {@link #place}, {@link #setAside} or {@link #format}, whatever roles the node has. */
     String putBack() {
         Block block = block().keep().add("[ -e \"$keep/moved\" ] || no \"there is nothing to put back on node $id\"").stopped();
+        // $keep goes last, so that a node cannot be started halfway.
         return block.add("[ \"$(cat \"$keep/from\")\" -ef \"$DATA\" ] || no \"$keep did not come from $DATA\"").add("""
-            after=$(mktemp -d "$keep-undone.XXXXXX"); mv "$keep" "$after/kept"
-            set -- __cluster_metadata-0 unfinished; [ ! -e "$after/kept/identity" ] || set -- "$@" meta.properties
+            after=$(mktemp -d "$keep-undone.XXXXXX"); mv "$keep/moved" "$keep/going-back"
+            set -- __cluster_metadata-0 unfinished; [ ! -e "$keep/identity" ] || set -- "$@" meta.properties
             for f; do
               [ ! -e "$DATA/$f" ] || mv "$DATA/$f" "$after/"
-              [ ! -e "$after/kept/before/$f" ] || mv "$after/kept/before/$f" "$DATA/"
-            done; echo done""").text();
+              [ ! -e "$keep/before/$f" ] || mv "$keep/before/$f" "$DATA/"
+            done; mv "$keep" "$after/kept"; echo done""").text();
     }
 
     /** For a broker that met the new quorum while it kept running, so that its old log knows the new epoch too. */

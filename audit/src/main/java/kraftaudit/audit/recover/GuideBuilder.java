@@ -356,6 +356,7 @@ final class GuideBuilder {
         }
         say("Give all nodes their former settings. Then start the controllers, and after them the brokers:");
         paste(commands.startOnOldLog());
+        say(Sentences.PRODUCER_IDS);
         return taken();
     }
 

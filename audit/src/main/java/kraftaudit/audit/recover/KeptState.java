@@ -15,16 +15,26 @@ import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Partitions;
 import kraftaudit.replay.state.StateFold;
+import kraftaudit.replay.state.Unreplayable;
 import kraftaudit.replay.state.Value;
 
 /** The cluster as the new quorum will know it: from the files of the source only, up to the end of the kept log. */
 record KeptState(ClusterState state) {
     private static final Set<Value> MIGRATING = Set.of(new Value.Text("PRE_MIGRATION"), new Value.Text("MIGRATION"));
 
+    /** @throws RecoveryRefused if Kafka would have to replay a record that it cannot apply */
     static KeptState of(CaptureInput whole, CopyHistory source, KeptLog kept) throws IOException, RecoveryRefused {
         CaptureHistory alone = Replay.replay(List.of(source.scan()), whole.profile(), ReplayOptions.NONE).get(0);
         try (StateFold fold = new StateFold(alone, alone.main().orElseThrow(), whole.schemas(), whole.profile())) {
             fold.advance(kept.endOffset(), Change.Listener.NONE);
+            for (Unreplayable fault : fold.unreplayable()) {
+                long offset = fault.at().offset();
+                if (offset >= kept.replayFrom(source)) {
+                    throw RecoveryRefused.input("Kafka cannot start from " + source.id().name() + ": the record at offset "
+                        + offset + " " + fault.words() + "; --before " + offset + " keeps the log before it and lists what "
+                        + "that loses, or choose another copy with --from");
+                }
+            }
             return new KeptState(fold.state());
         }
     }

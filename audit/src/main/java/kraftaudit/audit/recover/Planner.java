@@ -32,6 +32,7 @@ import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Transaction;
+import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.CheckpointComparison;
 
 /** Makes the plan for bringing back a quorum. Reads; never writes. */
@@ -56,11 +57,10 @@ public final class Planner {
         this.whole = whole;
         this.cluster = cluster;
         this.request = request;
-        this.checkpoints = CheckpointComparison.of(cluster, whole.schemas(), whole.profile());
+        this.checkpoints = whole.analysis(cluster).orThrow().checkpoints().stream().map(CheckpointCheck.Result::withLog).toList();
         // The same ranking as in an audit, where C11 says which checkpoints are wrong.
-        this.recovery = Recovering.recovery(cluster, checkpoints.stream().allMatch(CheckpointComparison::isEqual) ? Set.of()
-            : Rules.checkCheckpoints(new CaptureInput(whole.capture(), List.of(cluster), whole.profile(), whole.schemas(),
-                whole.files())).get(0).wrongCheckpoints());
+        this.recovery = Recovering.recovery(cluster, Rules.checkCheckpoints(whole).stream()
+            .flatMap(report -> report.wrongCheckpoints().stream()).collect(Collectors.toSet()));
         this.ranked = source();
         this.copy = cluster.copy(ranked.copy()).orElseThrow();
     }

@@ -15,6 +15,11 @@ import kraftaudit.replay.Status;
 public final class Sentences {
     /** The level of metadata.version that came with quorums whose voters are in the log. */
     private static final int DYNAMIC = 21;
+    /** For every return to older metadata, which has not counted the producer ids that were handed out since. */
+    static final String PRODUCER_IDS = """
+        Producer ids can be handed out a second time. A broker then takes a new producer's messages for duplicates: it
+        acknowledges them and DROPS them. Start producers with `enable.idempotence=false`, and use no new `transactional.id`,
+        until the old ids have expired (`producer.id.expiration.ms` after their last use, one day by default).""";
 
     private Sentences() {
     }
@@ -156,6 +161,7 @@ public final class Sentences {
         }
         if (!loss.none()) {
             lines.add("Settings go back too. If a lost change raised a retention limit, brokers delete by the old one.");
+            lines.add(PRODUCER_IDS);
             boolean known = !loss.topics().isEmpty();
             lines.add("""
                 %s stays on the brokers for now. Each broker sets it aside when it starts, in folders such as

@@ -58,6 +58,18 @@ final class HarmlessOutputTest {
             "broker 13 fenced", "can get a leader that lacks its newest messages");
     }
 
+    /** Real Kafka dies at offset 59 of this log. */
+    @Test
+    void aLogThatKafkaCannotReplayIsOnlyKeptUpToThere() {
+        String line = "recover --voters 1 --output " + folder.resolve("out");
+        Ran refused = run(line + " --accept-loss", "finds/unknown-topic");
+        assertEquals(ExitCode.INPUT, refused.code());
+        assertTrue(refused.err().contains("record at offset 59") && refused.err().contains("--before 59"), refused.err());
+        says(run(line + " --before 59", "finds/unknown-topic"), "LOST", "Nothing was written");
+        says(run(line + " --before 59 --accept-loss", "finds/unknown-topic"), "up to offset 59", "Written to");
+        assertEquals(ExitCode.USAGE, run("recover --voters 1 --plan --before 0", "finds/unknown-topic").code());
+    }
+
     @Test
     void afterFormattingTheOldHistoryCounts() {
         String sample = "finds/reformatted-1-one-copy-left";

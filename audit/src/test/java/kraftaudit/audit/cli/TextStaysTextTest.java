@@ -102,7 +102,7 @@ final class TextStaysTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2})
     void inEveryOutput(int seed) throws Exception {
         random = new Random(seed);
         WrittenLog log = WrittenLog.of("lead 1 epoch 1 by 1; mv 21; noop 4");

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +19,12 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.written.Batches;
+import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.RemoveTopicRecord;
 
 /**
  * Destroys real clusters and brings them back by doing what the printed plan says, for several releases of Kafka; run by hand
@@ -54,6 +60,7 @@ public final class Campaign {
         new Named("only-a-broker-left", true, Campaign::onlyABrokerLeft),
         new Named("formatted-again", true, Campaign::formattedAgain),
         new Named("static-combined", false, Campaign::quick),
+        new Named("unreplayable", true, Campaign::unreplayable),
         new Named("samples", true, Campaign::samples),
         new Named("two-of-three-lost", true, Campaign::twoOfThreeLost),
         new Named("brokers-go-on", true, Campaign::brokersGoOn),
@@ -269,6 +276,19 @@ public final class Campaign {
         if (cluster.quorum(address).nodes().get(1).endpoints().get(0).port() != cluster.port(1)) {
             throw new IllegalStateException("the leader wrote its old address back");
         }
+    }
+
+    /** The log ends with the removal of a topic that never existed. There is no way back to that. */
+    private void unreplayable() throws Exception {
+        Set<String> facts = begin(Map.of(1, "broker,controller"));
+        cluster.stop(1);
+        CopyHistory log = Pipe.load(List.of(cluster.data(1)), Pipe.Settings.defaults()).clusters().get(0).copies().get(0);
+        Files.write(log.scan().segments().get(0).file().path(), Batches.data(log.endOffset(), log.held().lastEpoch().getAsInt(),
+            System.currentTimeMillis(), DataValues.of(new RemoveTopicRecord().setTopicId(new Uuid(7, 7)), 0)),
+            StandardOpenOption.APPEND);
+        recover(List.of(1), "1", "--accept-loss", "--before", Long.toString(log.endOffset())).startVoters(List.of(1));
+        works(facts);
+        followed = Optional.empty();
     }
 
     private void sasl() throws Exception {

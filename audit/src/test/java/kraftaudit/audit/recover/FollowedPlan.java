@@ -103,6 +103,8 @@ final class FollowedPlan {
 
     /** Stops all nodes and gives them their former files. */
     void goBack() throws Exception {
+        // What the plan says in words.
+        cluster.withoutIdempotence();
         for (int node : cluster.nodes()) {
             cluster.run(node, blocks.step(BACK).get(0));
         }

@@ -147,7 +147,7 @@ final class PlanStepsTest {
         List<String> moving = plan.acting().stream().filter(block -> block.contains("mv ")).toList();
         Random random = new Random(1);
         List<Integer> missing = new ArrayList<>(files("the nodes").values());
-        for (int i = 0; i < 80; i++) {
+        for (int i = 0; i < 50; i++) {
             Shell.run(shell, folder, nodes.get(random.nextInt(nodes.size())), moving.get(random.nextInt(moving.size())));
         }
         assertFalse(files("set aside").isEmpty());

@@ -60,6 +60,7 @@ final class RealCluster implements AutoCloseable {
     private final Map<Integer, Integer> ports = new LinkedHashMap<>();
     private boolean severalDirectories;
     private boolean checkpointsOften;
+    private boolean idempotent = true;
     private Map<String, String> security = Map.of();
 
     /** @param tools the process that runs the nodes and the tools */
@@ -406,11 +407,16 @@ final class RealCluster implements AutoCloseable {
         });
     }
 
+    /** Without this, a message that is written after going back is acknowledged and dropped. */
+    void withoutIdempotence() {
+        idempotent = false;
+    }
+
     /** Writes a record to a topic. */
     void produce(String topic, String value) throws Exception {
         patiently("writing to " + topic, () -> {
             try (KafkaProducer<String, String> producer = new KafkaProducer<>(client("bootstrap.servers", bootstrap(),
-                "max.block.ms", "30000",
+                "max.block.ms", "30000", "enable.idempotence", Boolean.toString(idempotent),
                 "delivery.timeout.ms", "60000", "request.timeout.ms", "20000"), new StringSerializer(), new StringSerializer())) {
                 return producer.send(new ProducerRecord<>(topic, 0, null, value)).get();
             }
