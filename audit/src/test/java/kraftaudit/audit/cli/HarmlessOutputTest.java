@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import kraftaudit.written.Samples;
+import kraftaudit.audit.Captures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +23,7 @@ final class HarmlessOutputTest {
     private Path folder;
 
     private static Ran run(String line, String sample) {
-        return Ran.run(Stream.concat(Stream.of(line.split(" ")), Stream.of(Samples.folder(sample).toString()))
+        return Ran.run(Stream.concat(Stream.of(line.split(" ")), Stream.of(Captures.folder(sample).toString()))
             .toArray(String[]::new));
     }
 
@@ -34,17 +34,17 @@ final class HarmlessOutputTest {
     /** The values were set on a real broker, whose kafka-configs hides all of them. */
     @Test
     void noOutputHasAPlantedSecret() throws Exception {
-        says(run("dump --show-secrets", "finds/settings-and-acls"), "CANARY2", "CANARY7");
-        Map<String, String> outputs = EveryOutput.of(Samples.folder("finds/settings-and-acls"), folder);
+        says(run("dump --show-secrets", "settings-and-acls"), "CANARY2", "CANARY7");
+        Map<String, String> outputs = EveryOutput.of(Captures.folder("settings-and-acls"), folder);
         String hex = HexFormat.of().formatHex("CANARY".getBytes(StandardCharsets.UTF_8));
         outputs.forEach((name, text) -> assertFalse(text.contains("CANARY") || text.contains(hex), name));
-        says(run("state", "finds/settings-and-acls"), "confluent.license = (redacted)", "log.retention.ms = 60000");
+        says(run("state", "settings-and-acls"), "confluent.license = (redacted)", "log.retention.ms = 60000");
     }
 
     @Test
     void onlyTheOwnerCanReadARecovery() throws Exception {
         Path out = folder.resolve("out");
-        Ran.run("recover", "--voters", "1", "--output", out.toString(), Samples.folder("reconfiguration").toString());
+        Ran.run("recover", "--voters", "1", "--output", out.toString(), Captures.folder("reconfiguration").toString());
         try (Stream<Path> files = Files.walk(out)) {
             for (Path file : files.toList()) {
                 assertEquals("------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).substring(3));
@@ -54,7 +54,7 @@ final class HarmlessOutputTest {
 
     @Test
     void aLostFencingLosesLeaders() {
-        says(run("recover --from node3 --voters 3 --plan", "finds/lost-fencing"), "9 leader changes and 11 ISR changes are lost",
+        says(run("recover --from node3 --voters 3 --plan", "lost-fencing"), "9 leader changes and 11 ISR changes are lost",
             "broker 13 fenced", "can get a leader that lacks its newest messages");
     }
 
@@ -62,17 +62,17 @@ final class HarmlessOutputTest {
     @Test
     void aLogThatKafkaCannotReplayIsOnlyKeptUpToThere() {
         String line = "recover --voters 1 --output " + folder.resolve("out");
-        Ran refused = run(line + " --accept-loss", "finds/unknown-topic");
+        Ran refused = run(line + " --accept-loss", "unknown-topic");
         assertEquals(ExitCode.INPUT, refused.code());
         assertTrue(refused.err().contains("record at offset 59") && refused.err().contains("--before 59"), refused.err());
-        says(run(line + " --before 59", "finds/unknown-topic"), "LOST", "Nothing was written");
-        says(run(line + " --before 59 --accept-loss", "finds/unknown-topic"), "up to offset 59", "Written to");
-        assertEquals(ExitCode.USAGE, run("recover --voters 1 --plan --before 0", "finds/unknown-topic").code());
+        says(run(line + " --before 59", "unknown-topic"), "LOST", "Nothing was written");
+        says(run(line + " --before 59 --accept-loss", "unknown-topic"), "up to offset 59", "Written to");
+        assertEquals(ExitCode.USAGE, run("recover --voters 1 --plan --before 0", "unknown-topic").code());
     }
 
     @Test
     void afterFormattingTheOldHistoryCounts() {
-        String sample = "finds/reformatted-1-one-copy-left";
+        String sample = "reformatted-1-one-copy-left";
         says(run("recover --voters 1 --plan", sample), "from the log of node11", "STOP THE CONTROLLERS NOW");
         says(run("recover --voters 1 --plan --from node11", sample), "from the log of node11", "-stray");
         for (String command : List.of("compare")) {
@@ -90,11 +90,11 @@ final class HarmlessOutputTest {
 
     @Test
     void aPlanIsTheSameInEveryLocale() {
-        Ran usual = run("recover --from node3 --voters 3 --plan", "finds/lost-fencing");
+        Ran usual = run("recover --from node3 --voters 3 --plan", "lost-fencing");
         Locale before = Locale.getDefault();
         try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG"));
-            assertEquals(usual, run("recover --from node3 --voters 3 --plan", "finds/lost-fencing"));
+            assertEquals(usual, run("recover --from node3 --voters 3 --plan", "lost-fencing"));
         } finally {
             Locale.setDefault(before);
         }
@@ -108,7 +108,7 @@ final class HarmlessOutputTest {
     @Test
     void votersAndCompareAgreeOnTheProvenEnd() throws Exception {
         for (String command : List.of("voters", "compare")) {
-            assertEquals(412, run(command + " --format json", "finds/checkpoint-ahead-of-log").json().findValue("provenEnd")
+            assertEquals(412, run(command + " --format json", "checkpoint-ahead-of-log").json().findValue("provenEnd")
                 .asLong(), command);
         }
     }

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.quote.Shell;
 import kraftaudit.written.Samples;
@@ -39,7 +40,7 @@ final class PlanStepsTest {
     private String shell = "sh";
 
     private void recover(String sample, String voters) throws Exception {
-        Samples.copy(Samples.folder(sample), folder.resolve("the nodes"));
+        Samples.copy(Captures.folder(sample), folder.resolve("the nodes"));
         Path start = Files.createDirectories(folder.resolve("bin")).resolve("kafka-server-start.sh");
         assertTrue(Files.writeString(start, "#!/bin/sh\necho started\n").toFile().setExecutable(true));
         StringWriter printed = new StringWriter();
@@ -84,7 +85,7 @@ final class PlanStepsTest {
     @MethodSource("kraftaudit.audit.quote.Shell#all")
     void aCombinedNodeGoesForwardAndBack(String name) throws Exception {
         shell = name;
-        recover("finds/combined-node", "1");
+        recover("combined-node", "1");
         Map<String, String> node = node(1, "node1/d1", "node1/d2");
         Map<String, Integer> before = files("the nodes");
         refuses(node, plan.step("Start").get(0), "still the old metadata log");
@@ -105,7 +106,7 @@ final class PlanStepsTest {
 
     @Test
     void everyBlockNeedsItsVariables() throws Exception {
-        recover("finds/reformatted-1-one-copy-left", "1");
+        recover("reformatted-1-one-copy-left", "1");
         for (String block : plan.acting()) {
             for (String variable : List.of("KAFKA", "CONFIG", "DATA", "OLD", "RECOVERED")) {
                 Map<String, String> node = node(1, "node1/data");
@@ -141,7 +142,7 @@ final class PlanStepsTest {
 
     @Test
     void noOrderOfBlocksLosesAFile() throws Exception {
-        recover("finds/reformatted-1-one-copy-left", "1");
+        recover("reformatted-1-one-copy-left", "1");
         List<Map<String, String>> nodes = List.of(node(1, "node1/data"), node(11, "node11/data"),
             node(12, "node12/data1", "node12/data2"));
         List<String> moving = plan.acting().stream().filter(block -> block.contains("mv ")).toList();
@@ -159,7 +160,7 @@ final class PlanStepsTest {
     @MethodSource("kraftaudit.audit.quote.Shell#all")
     void strayFoldersComeBackWithoutTheirIndexes(String name) throws Exception {
         shell = name;
-        recover("finds/reformatted-1-one-copy-left", "1");
+        recover("reformatted-1-one-copy-left", "1");
         Map<String, String> node = node(12, "node12/data1", "node12/data2");
         Map<String, Integer> solo = files("the nodes/node12/data1/solo-1.be5e5253f1ee4aa2afedabaa348b3c07-stray");
         assertTrue(solo.keySet().removeIf(file -> file.endsWith("index")));
@@ -176,13 +177,13 @@ final class PlanStepsTest {
 
     @Test
     void segmentsThatKafkaIsDeletingDoNotCount() throws Exception {
-        recover("finds/deleted-segments", "1");
+        recover("deleted-segments", "1");
         works(node(1, "node1"), plan.step(PLACE).get(0));
     }
 
     @Test
     void aStartDoesNotEndAMigration() throws Exception {
-        recover("finds/migration-2-dual-write", "1");
+        recover("migration-2-dual-write", "1");
         Map<String, String> node = node(1, "node1/data");
         works(node, plan.step(PLACE).get(0));
         refuses(node, plan.step("Start").get(0), "would end the migration");

@@ -85,8 +85,8 @@ class FleetTest {
         Path tables = folder.resolve("tables");
         copy(SAMPLES.resolve("fleet/src/test/resources/tables-1"), tables);
         copy(SAMPLES.resolve("lost-voter-change"), folder.resolve("a/lost-voter-change"));
-        copy(SAMPLES.resolve("finds/settings-and-acls"), folder.resolve("a/at 02:13"));
-        copy(SAMPLES.resolve("finds/settings-and-acls"), folder.resolve("b/at 02:13"));
+        copy(SAMPLES.resolve("../audit/src/test/captures/settings-and-acls"), folder.resolve("a/at 02:13"));
+        copy(SAMPLES.resolve("../audit/src/test/captures/settings-and-acls"), folder.resolve("b/at 02:13"));
         Files.move(folder.resolve("a/at 02:13/node1"), folder.resolve("a/at 02:13/host:1"));
         Files.setLastModifiedTime(Files.writeString(folder.resolve("a/at 02:13/note 02:14"), ""), FileTime.fromMillis(1));
         try (SparkSession spark = spark()) {
