@@ -119,6 +119,10 @@ public final class VotersText {
                 }
             }
         }
+        if (branch.isMain() && cluster.provenEnd() > branch.provenEnd()) {
+            page.line(2, 6, "a checkpoint ahead of its log proves that the cluster committed up to offset " + cluster.provenEnd()
+                + ", but not that the records here from " + branch.provenEnd() + " on are among those");
+        }
         return shown;
     }
 
