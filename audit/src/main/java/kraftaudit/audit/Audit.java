@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import kraftaudit.audit.answers.PartitionLeaders;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.record.Profile;
 
@@ -130,5 +131,17 @@ public final class Audit {
             .thenComparingLong(f -> f.where().place().map(Place::position).orElse(0L))
             .thenComparingLong(f -> f.where().offset().orElse(-1))
             .thenComparing(Finding::ruleId)).toList();
+    }
+
+    /** @deprecated use {@link Rules#check} */
+    @Deprecated
+    public static AuditReport audit(CaptureInput whole) {
+        return Rules.check(whole);
+    }
+
+    /** @deprecated use {@link Rules#checkStrains} */
+    @Deprecated
+    public static List<ClusterReport> forStrains(CaptureInput whole) {
+        return Rules.checkStrains(whole);
     }
 }

@@ -40,4 +40,10 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
         return analyses.stream().filter(analysis -> analysis.cluster() == cluster).findFirst()
             .orElseGet(() -> new Analysis(cluster, schemas, profile));
     }
+
+    /** @deprecated use a constructor with schemas */
+    @Deprecated
+    public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Witnessed files) {
+        this(capture, clusters, profile, Schemas.builtIn(), files);
+    }
 }

@@ -43,4 +43,16 @@ public record ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, 
     public String clusterId() {
         return String.join(";", cluster.clusterIds());
     }
+
+    /** @deprecated use a constructor with partition leaders */
+    @Deprecated
+    public ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes) {
+        this(cluster, outcomes, PartitionLeaders.UNKNOWN);
+    }
+
+    /** @deprecated use a constructor with partition leaders */
+    @Deprecated
+    public ClusterReport(CaptureHistory cluster, List<RuleOutcome> outcomes, List<Finding> findings) {
+        this(cluster, outcomes, findings, PartitionLeaders.UNKNOWN);
+    }
 }

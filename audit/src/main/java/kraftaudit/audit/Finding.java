@@ -1,5 +1,7 @@
 package kraftaudit.audit;
 
+import kraftaudit.audit.rules.Rules;
+
 /**
  * One broken rule at one place.
  *
@@ -25,5 +27,11 @@ public record Finding(Rule rule, Severity severity, Where where, String subject,
     /** The whole sentence, without a full stop. */
     public String message() {
         return rule.message(this);
+    }
+
+    /** @deprecated use a constructor with the rule itself */
+    @Deprecated
+    public Finding(String ruleId, Severity severity, Where where, String subject, String expected, String found) {
+        this(Rules.find(ruleId).orElseThrow(), severity, where, subject, expected, found);
     }
 }

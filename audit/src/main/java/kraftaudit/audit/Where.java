@@ -80,4 +80,16 @@ public record Where(String copy, OptionalLong offset, OptionalInt epoch, Optiona
     public Where foundByPlace() {
         return new Where(copy, offset, epoch, timestamp, place, true);
     }
+
+    /** @deprecated use {@link #copy()} */
+    @Deprecated
+    public String replica() {
+        return copy();
+    }
+
+    /** @deprecated use {@link #copy(String)} */
+    @Deprecated
+    public static Where replica(String name) {
+        return copy(name);
+    }
 }

@@ -146,4 +146,16 @@ public final class Branch {
     public List<Proof> proofsOf(long offset) {
         return index.covering(offset, held.epochAt(offset).isPresent());
     }
+
+    /** @deprecated use {@link #copies()} */
+    @Deprecated
+    public List<String> replicas() {
+        return copies();
+    }
+
+    /** @deprecated use {@link #held()} */
+    @Deprecated
+    public HeldOffsets line() {
+        return held();
+    }
 }

@@ -37,6 +37,11 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
 
     /** A log directory without a metadata log. */
     public record OtherDirectory(CopyId id, DirectoryScan scan) {
+        /** @deprecated use {@link #id()} */
+        @Deprecated
+        public CopyId replica() {
+            return id();
+        }
     }
 
     /** The copy with a name. */
@@ -84,5 +89,17 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
     public Status statusOfAll(long from, long to, int epoch) {
         Status first = status(from, epoch);
         return first == Status.PROVEN ? status(to - 1, epoch) == Status.PROVEN ? first : Status.UNPROVEN : first;
+    }
+
+    /** @deprecated use {@link #copies()} */
+    @Deprecated
+    public List<CopyHistory> replicas() {
+        return copies();
+    }
+
+    /** @deprecated use {@link #copy(String)} */
+    @Deprecated
+    public Optional<CopyHistory> replica(String name) {
+        return copy(name);
     }
 }

@@ -71,4 +71,10 @@ public final class Replay {
         return new CopyHistory(name, scan, held, LogReading.epochs(scan.segments(), events, checkpoints),
             StateBuilder.build(held, new LogEvents(sourced), checkpoints, bootstrap, clusterIdKey), checkpoints, bootstraps);
     }
+
+    /** @deprecated use {@link #again(CaptureHistory, ReplayOptions)} */
+    @Deprecated
+    public static CaptureHistory again(CaptureHistory history, Profile profile, ReplayOptions options) {
+        return again(history, options);
+    }
 }

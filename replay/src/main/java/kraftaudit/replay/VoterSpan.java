@@ -36,4 +36,10 @@ public record VoterSpan(long from, long to, VoterSource source, Optional<Status>
         return record.filter(cause -> cause.kind() == Cause.Kind.CHECKPOINT && cause.epoch() > 1).isPresent()
             ? List.of(Assumption.LATEST_VOTERS) : List.of();
     }
+
+    /** @deprecated use {@link #copies()} */
+    @Deprecated
+    public List<String> replicas() {
+        return copies();
+    }
 }

@@ -388,4 +388,10 @@ public final class AuditHtml {
         }
         page.close("section");
     }
+
+    /** @deprecated use {@link #render(AuditReport, List, CaseFile)} */
+    @Deprecated
+    public static String render(AuditReport report) {
+        return render(report, report.clusters().stream().map(Timeline::of).toList(), CaseFile.NONE);
+    }
 }

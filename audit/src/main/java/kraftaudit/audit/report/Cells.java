@@ -21,6 +21,8 @@ public final class Cells {
     private final boolean raw;
     private final int columns;
     private final Optional<String> capture;
+    /** The column that is written again under its old name. */
+    private final Optional<Integer> repeated;
     private List<Object> row = new ArrayList<>();
 
     /** @param raw whether formulas stay as they are, without the leading {@code '} */
@@ -38,9 +40,11 @@ public final class Cells {
         this.capture = capture;
         this.raw = raw;
         this.columns = header.size();
+        Optional<OldNames.Renamed> renamed = OldNames.column(header);
+        this.repeated = renamed.map(column -> header.indexOf(column.name()));
         try {
             printer = new CSVPrinter(text, CSVFormat.RFC4180);
-            printer.printRecord(header);
+            printer.printRecord(Stream.concat(header.stream(), renamed.stream().map(OldNames.Renamed::old)).toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -95,6 +99,7 @@ public final class Cells {
         if (row.size() != columns) {
             throw new IllegalStateException(row.size() + " cells in a table of " + columns + " columns");
         }
+        repeated.ifPresent(column -> row.add(row.get(column)));
         try {
             printer.printRecord(row);
         } catch (IOException e) {

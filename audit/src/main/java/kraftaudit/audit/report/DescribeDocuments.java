@@ -56,6 +56,11 @@ public final class DescribeDocuments {
         String committedSource, List<Integer> staticVoters, Optional<String> whyEmpty,
         Optional<Documents.SpanDocument> exposedVoters, Optional<Documents.SpanDocument> durableVoters, List<NodeDocument> nodes,
         List<Documents.ProofDocument> proofs, List<ChangeDocuments.ChangeDocument> pending) {
+        /** @deprecated use {@link #nodes()} */
+        @Deprecated
+        public List<NodeDocument> replicas() {
+            return nodes;
+        }
     }
 
     /**

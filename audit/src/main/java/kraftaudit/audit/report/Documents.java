@@ -112,6 +112,11 @@ public final class Documents {
      */
     public record BranchDocument(boolean main, OptionalLong forkOffset, long startOffset, long endOffset, long provenEnd,
         long exposedEnd, List<String> copies, List<ProofDocument> proofs, List<SpanDocument> committedVoters) {
+        /** @deprecated use {@link #copies()} */
+        @Deprecated
+        public List<String> replicas() {
+            return copies;
+        }
     }
 
     /** A proof for every offset below {@code endOffset}. */
@@ -121,6 +126,11 @@ public final class Documents {
 
     /** A place that a proof rests on. */
     public record EvidenceDocument(String copy, String file, long position, long length, OptionalLong offset) {
+        /** @deprecated use {@link #copy()} */
+        @Deprecated
+        public String replica() {
+            return copy;
+        }
     }
 
     /**
@@ -150,6 +160,11 @@ public final class Documents {
     /** A ClusterIdRecord that takes effect. */
     public record ClusterIdDocument(String clusterId, long offset, int epoch, Optional<String> timestamp, OptionalInt writer,
         String copy, PlaceDocument place) {
+        /** @deprecated use {@link #copy()} */
+        @Deprecated
+        public String replica() {
+            return copy;
+        }
     }
 
     /** @param why reason for "not applicable" and "undecided"; for "broken", what else is undecided */
@@ -165,6 +180,11 @@ public final class Documents {
                                   Optional<String> timestamp, Optional<PlaceDocument> place, String subject, String expected,
                                   String found,
                                   String message, Optional<String> locator) {
+        /** @deprecated use {@link #copy()} */
+        @Deprecated
+        public Optional<String> replica() {
+            return copy;
+        }
     }
 
     /** A file that was seen and not used, and why. */

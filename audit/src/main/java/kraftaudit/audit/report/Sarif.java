@@ -222,6 +222,7 @@ public final class Sarif {
         text(properties, "clusterId", clusterId);
         text(properties, "severity", finding.severity().name());
         text(properties, "copy", where.copy());
+        OldNames.field(Sarif.class).ifPresent(renamed -> text(properties, renamed.old(), where.copy()));
         number(properties, "offset", where.offset());
         number(properties, "epoch", where.epoch());
         Times.iso(where.timestamp()).ifPresent(time -> properties.put("timestamp", time));

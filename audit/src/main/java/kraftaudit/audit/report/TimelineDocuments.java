@@ -36,6 +36,11 @@ public final class TimelineDocuments {
 
     /** @param copy empty for a lane about the cluster */
     public record LaneDocument(Group group, String row, String lane, String copy, List<ItemDocument> items) {
+        /** @deprecated use {@link #copy()} */
+        @Deprecated
+        public String replica() {
+            return copy;
+        }
     }
 
     /**
@@ -46,6 +51,11 @@ public final class TimelineDocuments {
     public record ItemDocument(Kind kind, OptionalLong offsetFrom, OptionalLong offsetTo, Optional<String> timestampFrom,
                                Optional<String> timestampTo, Optional<Status> status, String label, Optional<String> locator,
                                String copy, Optional<String> file, OptionalLong position) {
+        /** @deprecated use {@link #copy()} */
+        @Deprecated
+        public String replica() {
+            return copy;
+        }
     }
 
     /** The document of several clusters. */

@@ -183,4 +183,10 @@ public final class TimelineText {
             happening.lane().group() == Group.FINDINGS ? item.kind().words() : lane,
             item.label() + status + (item.kind().isFinding() && !item.locator().isEmpty() ? ", " + item.locator().text() : ""));
     }
+
+    /** @deprecated use {@link #render(List, List, Axis, Style)} */
+    @Deprecated
+    public static String render(List<Timeline> timelines, Axis axis, Style style) {
+        return render(timelines, List.of(), axis, style);
+    }
 }

@@ -8,6 +8,10 @@ import kraftaudit.audit.answers.When;
 
 /** Times as reports print them: {@code iso} in UTC for programs, all others in the zone of the run for people. */
 public final class Times {
+    /** @deprecated use {@link When#LAST} */
+    @Deprecated
+    public static final long LAST = When.LAST;
+
     private static final long DAY = 86_400_000;
 
     private Times() {

@@ -3,6 +3,7 @@ package kraftaudit.audit.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kraftaudit.audit.report.OldNames;
 import kraftaudit.audit.report.Style;
 
 /** What a command prints besides text. Its help, {@code schema} and the tests take everything about the formats from here. */
@@ -29,6 +30,7 @@ public interface Formats {
                 + "are only added at the end. Text that begins with = + - @, tab or CR gets a leading ', numbers never; "
                 + "--csv-raw turns that off.");
             paragraphs.add("Its columns: " + String.join(", ", columns()));
+            OldNames.column(columns()).ifPresent(it -> paragraphs.add("Deprecated: " + it.old() + " repeats " + it.name() + "."));
         }
         paragraphs.add("JSON: numbers beyond 2^53 are strings, unknown values are null; `kraft-audit schema " + command
             + "` prints its JSON Schema.");

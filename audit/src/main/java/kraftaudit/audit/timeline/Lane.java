@@ -287,4 +287,10 @@ public final class Lane {
             return at;
         }
     }
+
+    /** @deprecated use {@link #copy()} */
+    @Deprecated
+    public String replica() {
+        return copy();
+    }
 }

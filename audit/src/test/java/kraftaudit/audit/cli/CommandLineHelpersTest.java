@@ -161,7 +161,7 @@ class CommandLineHelpersTest {
             String command = table.get(0);
             List<String> args = new ArrayList<>(table);
             args.addAll(command.equals("rules") ? List.of() : List.of(SAMPLE));
-            String header = Ran.run(args.toArray(String[]::new)).lines().get(0);
+            String header = Ran.run(args.toArray(String[]::new)).lines().get(0).replaceFirst(",replicas?$", "");
             assertTrue(Ran.run(command, "--help").flat().contains("Its columns: " + header.replace(",", ", ")), header);
             assertTrue(readme.contains("- `" + command + "`: `" + header + "`.\n"),
                 "docs/formats.md lacks " + command + ": " + header);

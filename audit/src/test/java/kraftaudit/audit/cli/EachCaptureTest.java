@@ -108,9 +108,9 @@ class EachCaptureTest {
         assertEquals(SOUND + 6, names.size());
         for (String name : List.of("c000", "c123", "d-two", "e-broken", "f.tar.gz")) {
             List<List<String>> alone = Ran.run("audit", "--format", "csv", captures.resolve(name).toString()).csv().stream()
-                .map(CSVRecord::toList).toList();
+                .map(r -> r.toList().subList(0, r.size() - 1)).toList();
             assertEquals(alone, rows.stream().filter(r -> r.get("capture").equals(name))
-                .map(r -> r.toList().subList(0, r.size() - 1)).toList(), name);
+                .map(r -> r.toList().subList(0, r.size() - 2)).toList(), name);
         }
         List<CSVRecord> bad = rows.stream().filter(r -> r.get("outcome").equals("not audited")).toList();
         assertEquals(List.of("g-bomb.zip", "h-empty", "i-foreign"), bad.stream().map(r -> r.get("capture")).toList());

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.OldNames;
 
 /** Derives the JSON Schema from the components of a record. The published schemas have to be the same. */
 final class JsonSchemas {
@@ -50,6 +51,9 @@ final class JsonSchemas {
         for (RecordComponent component : record.getRecordComponents()) {
             properties.set(component.getName(), type(component.getGenericType()));
             required.add(component.getName());
+            OldNames.field(record).filter(renamed -> renamed.name().equals(component.getName()))
+                .ifPresent(renamed -> properties.set(renamed.old(), type(component.getGenericType()).put("deprecated", true)
+                    .put("description", "the old name of " + renamed.name())));
         }
         return object;
     }

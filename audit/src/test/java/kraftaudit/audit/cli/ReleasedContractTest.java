@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Samples;
+import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,10 +37,22 @@ class ReleasedContractTest {
 
     @Test
     void everyFlagColumnAndFieldIsStillThere() throws Exception {
-        List<String> released = Files.readAllLines(RELEASED.resolve("contract-eb36761c.txt"));
+        List<String> released = new ArrayList<>(Files.readAllLines(RELEASED.resolve("contract-eb36761c.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("fields-only-2e0bd51.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
+    }
+
+    /** That release said replica where later ones say copy. Its columns are found by name. */
+    @Test
+    void theFieldsOfTheFirstReleaseAreWrittenToo() throws Exception {
+        for (CSVRecord row : Ran.run("timeline", "--format", "csv", SAMPLE.toString()).csv()) {
+            assertEquals(row.get("copy"), row.get("replica"));
+        }
+        JsonNode answer = Ran.run("describe", "--format", "json", SAMPLE.toString()).json().at("/clusters/0/answers/0");
+        assertFalse(answer.get("nodes").isEmpty());
+        assertEquals(answer.get("nodes"), answer.get("replicas"));
     }
 
     @Test
@@ -79,7 +93,6 @@ class ReleasedContractTest {
                 String name = line.substring(line.lastIndexOf(' ') + 1);
                 Set<String> gone = names(stored.resolve(name));
                 gone.removeAll(names(today.resolve(name)));
-                gone.removeIf(renamed -> renamed.matches(".*replicas?"));
                 assertEquals(Set.of(), gone, name);
             }
         }

@@ -45,6 +45,12 @@ class CsvAgainstJsonTest {
             }
         }
         assertEquals(strictly(csv), rows);
+        int last = rows.get(0).size() - 1;
+        if (rows.get(0).get(last).matches("replicas?")) {
+            int renamed = Math.max(rows.get(0).indexOf("copy"), rows.get(0).indexOf("copies"));
+            rows.stream().skip(1).forEach(row -> assertEquals(row.get(renamed), row.get(last), "the deprecated column"));
+            rows.replaceAll(row -> row.subList(0, last));
+        }
         return rows;
     }
 

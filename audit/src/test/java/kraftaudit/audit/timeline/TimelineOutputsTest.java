@@ -52,9 +52,9 @@ class TimelineOutputsTest {
         }
         List<List<String>> fromCsv = parse(TimelineCsv.render(List.of(timeline), true));
         assertEquals(List.of("cluster_id", "copy", "lane", "kind", "offset_from", "offset_to", "timestamp_from", "timestamp_to",
-            "status", "label"),
+            "status", "label", "replica"),
             fromCsv.get(0));
-        assertEquals(fromJson, fromCsv.subList(1, fromCsv.size()));
+        assertEquals(fromJson, fromCsv.stream().skip(1).map(row -> row.subList(0, row.size() - 1)).toList());
     }
 
     private static String text(JsonNode item, String field) {

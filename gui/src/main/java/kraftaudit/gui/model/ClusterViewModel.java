@@ -386,7 +386,7 @@ public final class ClusterViewModel {
     }
 
     public void restore(Session session) {
-        choice.set(session.choice());
+        choice.set(SavedLanes.in(whole, session.choice()));
         filter.set(session.filter());
         axis(session.axis());
         double from = Math.max(session.from(), limits().start());
