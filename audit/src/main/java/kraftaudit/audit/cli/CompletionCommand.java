@@ -98,8 +98,8 @@ final class CompletionCommand implements Callable<Integer> {
      * files, the shell completes and quotes them itself ({@code -o default}).
      */
     private static String bash(CommandLine whole) {
-        return AutoComplete.bash("kraft-audit", whole).replaceAll("(?m)^( *).*(compgen -f|compopt -o filenames).*$", "$1:")
-            + COPIES;
+        return AutoComplete.bash("kraft-audit", whole)
+            .replaceAll("(?m)^( *).*(compgen -f|compopt -o filenames|compopt \\+o default).*$", "$1:") + COPIES;
     }
 
     /** Prints the name of each copy. Words of the command line that are not files are left out. */

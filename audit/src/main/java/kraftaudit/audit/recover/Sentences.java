@@ -102,7 +102,7 @@ public final class Sentences {
         if (loss.none()) {
             lines.add("Nothing that was committed before the copies were taken is lost.");
         } else {
-            losses(loss, source, copy, lines);
+            losses(loss, source, circumstances.before().isPresent() ? "the kept log" : copy, lines);
         }
         return lines.stream().map(line -> line.replace('\n', ' ')).toList();
     }

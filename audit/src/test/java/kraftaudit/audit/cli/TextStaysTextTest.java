@@ -175,7 +175,7 @@ final class TextStaysTextTest {
         Files.writeString(folder.resolve("script"), Ran.run("completion", "bash").out());
         // What is offered is then read as the shell would read it after Enter.
         Shell ran = Shell.run("bash", folder, Map.of(), """
-            source ./script; kraft-audit() { cat copies; }
+            source ./script; kraft-audit() { cat copies; }; compopt() { [ "$*" != '+o default' ] || echo 'no files'; }
             for COMP_LINE in 'kraft-audit '{audit,dump,'audit --output','completion --copies','recover --from'}' h'; do
               COMP_WORDS=($COMP_LINE); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); COMPREPLY=(); _kraft_audit 2>/dev/null
               for word in "${COMPREPLY[@]}"; do eval "printf '%s\\n' $word"; done

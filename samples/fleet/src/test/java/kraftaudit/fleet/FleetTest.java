@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.RawLocalFileSystem;
@@ -42,7 +43,7 @@ class FleetTest {
                 .collectAsList();
             assertEquals("[[lost-voter-change,1, 2, 3], [reconfiguration,1, 2]]", sound.toString());
             Row broken = answers.filter("problem is not null").select("capture", "problem").collectAsList().get(0);
-            assertEquals("[broken.tar.gz,broken.tar.gz: not a zip, tar or tar.gz]", broken.toString());
+            assertEquals("[broken.tar.gz,broken.tar.gz: not a zip, 7z or tar]", broken.toString());
             assertEquals(3, answers.count());
 
             Dataset<Row> findings = spark.read().parquet(tables + "/findings");
