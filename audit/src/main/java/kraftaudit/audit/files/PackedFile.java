@@ -60,6 +60,7 @@ final class PackedFile implements AutoCloseable {
 
     static void unpack(Path file, UnpackedFolder target) throws ArchiveRefused {
         try (PackedFile packed = new PackedFile(file)) {
+            countAhead(file, target.budget().limits());
             packed.unpack(packed.format(), target);
             target.finish();
         } catch (IOException failure) {
@@ -68,6 +69,14 @@ final class PackedFile implements AutoCloseable {
         } catch (RuntimeException hostile) {
             // The libraries throw many kinds of these for bytes that are not an archive.
             throw new ArchiveRefused("damaged: " + hostile.getClass().getSimpleName());
+        }
+    }
+
+    private static void countAhead(Path file, ArchiveLimits limits) throws ArchiveRefused, IOException {
+        try (PackedFile packed = new PackedFile(file)) {
+            if (packed.format() == Packing.TAR) {
+                TarEntries.countAhead(packed.in, limits);
+            }
         }
     }
 

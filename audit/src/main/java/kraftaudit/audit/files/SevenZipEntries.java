@@ -24,6 +24,9 @@ final class SevenZipEntries {
         try (SeekableByteChannel channel = Files.newByteChannel(archive);
              SevenZFile file = SevenZFile.builder().setSeekableByteChannel(channel).setMaxMemoryLimitKiB(Packing.memoryLimit())
                  .get()) {
+            if (file.getEntries().spliterator().getExactSizeIfKnown() > target.budget().limits().entries()) {
+                throw new ArchiveRefused(Budget.tooManyEntries(target.budget().limits()));
+            }
             for (SevenZArchiveEntry entry = file.getNextEntry(); entry != null; entry = file.getNextEntry()) {
                 // What 7z reads from a pipe has no name.
                 String name = Objects.requireNonNullElse(entry.getName(), "stdin");

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import kraftaudit.reader.capture.Unpacker;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
  * The entries of a tar, in their order. If more tars follow in the same file, as {@code cat} and {@code kraft-audit collect}
@@ -22,6 +23,8 @@ final class TarEntries {
     /** Most bytes allowed after the last entry. Programs fill up the last block, which has at most 1 MiB by their defaults. */
     private static final long LONGEST_END = 1 << 26;
     private static final int BLOCK = Packing.TAR_BLOCK;
+    /** Blocks of a tiny entry. */
+    private static final int TINY = 16;
     private static final byte[] ZEROS = new byte[BLOCK];
 
     private TarEntries() {
@@ -46,6 +49,25 @@ final class TarEntries {
             // The library calls itself for each extended header of an entry.
             throw new IOException((last.isEmpty() ? "not a tar, or damaged: " : "damaged in or after entry " + last + ": ")
                 + (failure instanceof IOException io ? ArchiveRefused.reason(io) : "too many headers"), failure);
+        }
+    }
+
+    /**
+     * Refuses a tar of too many tiny files by counting headers, which is far quicker than creating the files. Gives up as soon as
+     * the entries turn out to have content; those are counted while they are unpacked.
+     */
+    static void countAhead(InputStream in, ArchiveLimits limits) throws ArchiveRefused {
+        byte[] block = new byte[BLOCK];
+        long entries = 0;
+        try {
+            for (long blocks = 0; blocks < TINY * (entries + TINY) && in.readNBytes(block, 0, BLOCK) == BLOCK; blocks++) {
+                if (TarArchiveInputStream.matches(block, BLOCK) && Character.isDigit(block[TarConstants.LF_OFFSET])
+                    && ++entries > limits.entries()) {
+                    throw new ArchiveRefused(Budget.tooManyEntries(limits));
+                }
+            }
+        } catch (IOException damaged) {
+            // Unpacking names the entry.
         }
     }
 
@@ -94,8 +116,35 @@ final class TarEntries {
             target.omit(name, Unpacker.Omitted.DEVICE);
         } else if (entry.isDirectory()) {
             target.folder(name);
+            // In an incremental backup a folder has content, which the library only skips if the name is not a folder's.
+            entry.setName("listing");
+            target.budget().spend(name, entry.getSize());
         } else {
-            target.file(name, entry.getRealSize(), tar::read, entry.getLastModifiedTime());
+            target.file(name, entry.getRealSize(), entry.isSparse() ? new Sparse(tar, entry) : tar::read,
+                entry.getLastModifiedTime());
+        }
+    }
+
+    /** Fast path only: the library hands out the zeros of a hole one by one, and an index is nearly all hole. */
+    private static final class Sparse implements UnpackedFolder.Content {
+        private final Tar tar;
+        private long beforeLastHole;
+
+        Sparse(Tar tar, TarArchiveEntry entry) throws IOException {
+            this.tar = tar;
+            this.beforeLastHole = entry.getOrderedSparseHeaders().stream().filter(part -> part.getNumbytes() > 0)
+                .mapToLong(part -> part.getOffset() + part.getNumbytes()).max().orElse(entry.getSize());
+        }
+
+        @Override
+        public int read(byte[] buffer) throws IOException {
+            if (beforeLastHole > 0) {
+                int read = tar.read(buffer);
+                beforeLastHole -= read;
+                return read;
+            }
+            System.arraycopy(UnpackedFolder.ZEROS, 0, buffer, 0, buffer.length);
+            return (int) tar.skip(buffer.length);
         }
     }
 

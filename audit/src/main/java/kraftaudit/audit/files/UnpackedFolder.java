@@ -21,6 +21,7 @@ import kraftaudit.reader.capture.Unpacker;
  */
 final class UnpackedFolder {
     static final String EMPTY = "an archive without entries";
+    static final byte[] ZEROS = new byte[1 << 16];
 
     private static final int DEEPEST = 64;
     private static final int LONGEST_NAME = 4096;
@@ -29,7 +30,6 @@ final class UnpackedFolder {
     /** A running Kafka keeps two indexes of 10 MiB for every partition. This number of their zeros counts as one byte. */
     private static final int ZEROS_A_BYTE = 256;
     private static final long LONGEST_INDEX = 1L << 30;
-    private static final byte[] ZEROS = new byte[1 << 16];
 
     private final Path root;
     private final Budget budget;
