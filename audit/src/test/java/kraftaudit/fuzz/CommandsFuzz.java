@@ -29,22 +29,30 @@ public final class CommandsFuzz {
         List.of("audit", "--format", "json"), List.of("audit", "--stopped", "--format", "sarif"), List.of("dump"),
         List.of("dump", "--format", "csv"), List.of("changes", "--details"), List.of("state"), List.of("voters"),
         List.of("describe"), List.of("compare"), List.of("timeline"), List.of("recover", "--voters", "1", "--plan"));
+    private static final int SLICE = 3000;
+    private static final String NOTES = "kraft-audit-collect.txt";
     private static final String INDEX = "__cluster_metadata-0/00000000000000000007.index";
     private static final List<String> FILES = List.of("__cluster_metadata-0/00000000000000000000.log",
         "__cluster_metadata-0/00000000000000000007.log", "__cluster_metadata-0/00000000000000000007-0000000001.checkpoint",
         "__cluster_metadata-0/quorum-state", "__cluster_metadata-0/leader-epoch-checkpoint",
-        "__cluster_metadata-0/partition.metadata", "meta.properties", INDEX);
+        "__cluster_metadata-0/partition.metadata", "meta.properties", INDEX, NOTES);
 
     private static final Path CAPTURE = capture();
 
     private CommandsFuzz() {
     }
 
-    /** Writes the files of the sound capture as inputs to begin with, one for each command and file. */
+    /** Writes the files of the sound capture as inputs to begin with, one for each command and file, and real batches. */
     public static void main(String[] folder) throws IOException {
         Path seeds = Files.createDirectories(Path.of(folder[0]));
         for (byte[] seed : seeds()) {
             Files.write(seeds.resolve("seed-" + seed[0] + "-" + seed[1]), seed);
+        }
+        ByteBuffer real = ByteBuffer.wrap(Files.readAllBytes(Path.of("samples/night-of-trouble/node1", FILES.get(0))));
+        for (int at = 0; at + CHECKED_FROM < real.limit(); at += LENGTH_AT + Integer.BYTES + real.getInt(at + LENGTH_AT)) {
+            int length = Math.min(SLICE, real.limit() - at);
+            Files.write(seeds.resolve("real-" + at), ByteBuffer.allocate(HEAD + length).put((byte) (at % COMMANDS.size()))
+                .put((byte) 1).put((byte) 0).put(real.array(), at, length).array());
         }
     }
 
@@ -123,6 +131,8 @@ public final class CommandsFuzz {
 
     private static void write(Path folder) throws IOException {
         SmallCapture.write(folder);
+        Files.writeString(folder.resolve("node1").resolve(NOTES), "kraft-audit collect 1\nhost h\ndirectory /d\n"
+            + " at 2026-12-01T00:00:00Z\n lock free\n file 9 quorum-state\n".repeat(2));
         // One entry: the second record of the segment begins at byte 72.
         Files.write(folder.resolve("node1").resolve(INDEX), ByteBuffer.allocate(Long.BYTES).putInt(1).putInt(72).array());
     }

@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -123,6 +124,7 @@ class PackedFormsTest {
         files.put(SEGMENT.replace(".log", " - Copy.log"), files.get(SEGMENT));
         IntStream.range(0, 60).forEach(number -> files.put("server.log." + number, new byte[0]));
         assertClean();
+        assertFalse(Ran.run("audit", written().toString()).flat().contains("NOT YET"));
     }
 
     @Test
@@ -174,7 +176,7 @@ class PackedFormsTest {
         files.compute("node3/meta.properties", (name, content) -> text(content).getBytes(StandardCharsets.UTF_16));
         assertClean();
         files.put("node2/meta.properties", "\ufeffnode.id=2\nversion=1\n".getBytes(StandardCharsets.UTF_8));
-        String report = Ran.run("audit", "--details", written().toString()).flat();
+        String report = Ran.run("audit", written().toString()).flat();
         assertTrue(report.contains("UTF-16") && report.contains("byte order mark"), report);
     }
 

@@ -83,7 +83,7 @@ final class SmallFile {
         } catch (Refused refused) {
             Oddity why = refused.oddity;
             small.oddities.add(0, ByteOrderMark.of(small.bytes).isEmpty() ? why : new Oddity(why.kind(), why.line(), why.field(),
-                why.expected(), why.found() + "; the file begins with a byte order mark, as some editors write it"));
+                why.expected(), why.found() + ", in a file that begins with a byte order mark"));
             return new FileReading<>(file, Optional.empty(), small.oddities, new TreeMap<>(small.says));
         }
     }
