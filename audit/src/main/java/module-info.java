@@ -21,11 +21,13 @@ module kraftaudit.audit {
     exports kraftaudit.audit.report;
     exports kraftaudit.audit.rules;
     exports kraftaudit.audit.timeline;
+    exports kraftaudit.audit.words;
 
     // JSON is written from records, options are read into fields.
     opens kraftaudit.audit.report to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.changes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.incidents to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.files to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.cli to info.picocli;
     opens kraftaudit.audit.typed to info.picocli;

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
@@ -16,12 +15,15 @@ import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.StateFold;
@@ -114,6 +116,20 @@ public final class KraftAudit implements AutoCloseable {
      */
     public void changes(CaptureHistory cluster, Moment since, Moment until, Consumer<LoggedChange> listener) throws IOException {
         new ClusterChanges(capture, cluster, since.firstOffset(cluster), until.highWatermark(cluster)).each(listener);
+    }
+
+    /**
+     * What went wrong in a cluster, worst first, and then the routine. {@link #coverage} says what could not be examined.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<Incident> incidents(CaptureHistory cluster) throws IOException {
+        return capture.analysis(cluster).orThrow().incidents();
+    }
+
+    /** How much of a cluster's history the copies show. */
+    public Coverage coverage(CaptureHistory cluster) {
+        return capture.analysis(cluster).coverage();
     }
 
     /** Deletes the files that were unpacked from archives. */

@@ -10,7 +10,8 @@ public enum Family {
     C("checkpoints"),
     I("identity files"),
     T("transactions"),
-    R("across copies");
+    R("across copies"),
+    H("health of the cluster");
 
     private final String title;
 

@@ -55,7 +55,8 @@ class FindsTest {
         Finding ahead = Auditing.finding(audit("finds/controllers-copied-earlier"), "R07");
         assertEquals(Severity.NOTE, ahead.severity());
         assertTrue(ahead.found().endsWith("they were copied long before it, or lost the rest"), ahead.found());
-        assertTrue(run(0, "audit", Samples.folder("finds/controllers-copied-earlier")).startsWith("It is undecided whether"));
+        assertTrue(run(0, "audit", Samples.folder("finds/controllers-copied-earlier")).replaceAll("\\s+", " ")
+            .contains("It is undecided whether the voters lost records"));
     }
 
     /** Node 1 wrote on while the others elected node 2, which added a voter at one of these offsets. */
@@ -76,7 +77,8 @@ class FindsTest {
         Arrays.setAll(batches, i -> i == 0 ? log.bytes(0, 6) : log.bytes(5 + 2 * i, 6 + 2 * i));
         log.node("kRaftAuditSampleClust0", 1, 1).segment(0, Batches.join(batches)).write(capture.resolve("node1"));
         String report = run(1, "audit", capture);
-        assertTrue(report.startsWith(gaps + " violations") && report.contains("and " + (gaps - 3) + " more of this"), report);
+        assertTrue(report.contains("(and " + (gaps - 1) + " more violations)") && report.contains("and " + (gaps - 3)
+            + " more of this"), report);
     }
 
     /** The log begins at offset 167, long after the LeaderChange record of epoch 1. */
@@ -199,7 +201,7 @@ class FindsTest {
         List<Finding> differ = Auditing.findings(report, "C11");
         assertEquals(List.of("node1"), differ.stream().map(f -> f.where().copy()).toList());
         assertTrue(differ.get(0).found().startsWith("has lost users alice, bob, and has cleanup.policy and retention.ms of topic "
-            + "payments that the log does not have: stop it and replace its checkpoints with "
+            + "payments that the log does not have: stop it, move its checkpoints aside and copy in "
             + "00000000000000000139-0000000005.checkpoint of node2; the log is right"), differ::toString);
         assertEquals(List.of("C11"), audit("wrong-checkpoint/node1").findings().stream().map(Finding::ruleId).toList());
         assertEquals(List.of(), Auditing.findings(audit("wrong-checkpoint/node3"), "C11"));

@@ -170,9 +170,9 @@ class HalfCopiedTest {
             cut(node, 4728);
         }
         String report = run(1, "audit", "--high-watermark", "77@1", folder);
-        assertTrue(report.startsWith("1 irregularity: committed records 61 to 76: in no copy here"), report);
+        assertTrue(report.startsWith("Irregularity: committed records 61 to 76: in no copy here"), report);
         String branch = run(1, "audit", "--high-watermark", "56@3", Samples.folder("lost-voter-change").resolve("node1"));
-        assertTrue(branch.startsWith("1 irregularity: committed record 55: in no copy here: it was written in epoch 3"), branch);
+        assertTrue(branch.startsWith("Irregularity: committed record 55: in no copy here: it was written in epoch 3"), branch);
     }
 
     /** Node 2 led epoch 2 from offset 76 on. */
@@ -238,7 +238,8 @@ class HalfCopiedTest {
         Files.delete(log);
         Files.write(log.resolveSibling("00000000000000000322.log"), Arrays.copyOfRange(bytes, from, to));
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("no gap here no partition was without one; the log begins at 2026-12-17 09:1"), report);
+        assertTrue(report.contains("no gap here no partition was without one") && report.contains("Examined 2026-12-17 09:1"),
+            report);
     }
 
     @Test

@@ -10,15 +10,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.timeline.FindingItems;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Session;
@@ -26,7 +29,7 @@ import kraftaudit.replay.Status;
 
 /** An entry of the list on the left. */
 sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.Changed, Entry.Led, Entry.Noted, Entry.Doubt,
-    Trouble {
+    Entry.Routine, Trouble {
     /** With more leader changes than this, only the timeline shows them. */
     int MOST_LEADERS = 20;
 
@@ -58,6 +61,12 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
     record Led(Item epoch, String after) implements Entry {
     }
 
+    /** All routine on one line. When open, its pieces follow. */
+    record Routine(String text, boolean open) implements Entry {
+        /** Stands for it among the rules that are open. */
+        static final String KEY = "routine";
+    }
+
     /** A note of the user. */
     record Noted(Session.Note note) implements Entry {
     }
@@ -74,9 +83,11 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
     static List<Entry> of(AuditReport whole, ClusterViewModel model, Set<String> open) {
         Filter filter = model.filter().get();
         List<Found> found = found(whole, model, filter);
+        List<Entry> incidents = incidents(model, open.contains(Routine.KEY));
+        boolean calm = !found.removeIf(one -> one.finding().rule().family() == Family.H);
         boolean grave = found.stream().anyMatch(one -> one.finding().severity() != Severity.NOTE);
         List<Entry> happened = happened(model, filter, found);
-        boolean none = found.isEmpty();
+        boolean none = found.isEmpty() && calm;
         boolean above = found.removeIf(one -> happened.stream().anyMatch(entry -> entry instanceof Changed changed
             && changed.lost().equals(Optional.of(one)))) && !grave;
         List<String> doubts = new ArrayList<>(undecided(model.report().outcomes()));
@@ -86,20 +97,35 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
         List<Entry> entries = new ArrayList<>();
         section(entries, "Your notes", model.notes().stream().<Entry>map(Noted::new).toList(), "");
         // Broken rules come before what happened, and that comes before notes.
+        String heading = model.report().analysis().unplanned().isEmpty() ? "No incident was found" : "Incidents, worst first";
         if (!grave) {
-            section(entries, "What happened", happened, "");
+            section(entries, heading, incidents, "");
+            section(entries, "What happened to the quorum", happened, "");
         }
-        section(entries, above ? "Other findings" : "Findings", grouped(found, open), !filter.equals(Filter.ALL)
+        section(entries, above || !calm ? "Other findings" : "Findings", grouped(found, open), !filter.equals(Filter.ALL)
             ? "none that pass the filter" : !none ? "None" : sound ? "The log itself is sound: no rule is broken"
             : "No rule is broken");
         if (grave) {
-            section(entries, "What happened", happened, "");
+            section(entries, heading, incidents, "");
+            section(entries, "What happened to the quorum", happened, "");
         }
         section(entries, "Undecided", doubts.stream().<Entry>map(Doubt::new).toList(), "");
         return entries;
     }
 
-    /** Changes of voters and leaders, and trouble in the cluster, in the order of time. */
+    private static List<Entry> incidents(ClusterViewModel model, boolean routineOpen) {
+        Analysis analysis = model.report().analysis();
+        List<Entry> entries = new ArrayList<>(Trouble.of(model));
+        if (analysis.unplanned().size() > Trouble.MOST) {
+            entries.add(new Doubt("kraft-audit incidents lists all " + analysis.unplanned().size()));
+        }
+        RoutineWords.line(analysis.incidents(), analysis.journal().changes()).ifPresent(line ->
+            entries.add(new Routine(line, routineOpen)));
+        entries.addAll(Trouble.of(model, analysis.incidents().stream().filter(one -> routineOpen && one.planned()).toList()));
+        return entries;
+    }
+
+    /** Changes of voters and leaders, in the order of time. */
     private static List<Entry> happened(ClusterViewModel model, Filter filter, List<Found> found) {
         Map<Entry, Double> places = new LinkedHashMap<>();
         Transitions.of(model.report().cluster()).stream()
@@ -108,12 +134,11 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
             time(model, change.appended().timestamp(), change.offset())));
         List<Item> leaders = model.whole().lanes().stream().filter(lane -> lane.name().equals("epochs"))
             .flatMap(lane -> lane.items().stream())
-            .filter(item -> item.label().contains("leader")).skip(1).toList();
+            .skip(1).filter(item -> item.label().contains("leader")).toList();
         if (leaders.size() <= MOST_LEADERS) {
             leaders.forEach(epoch -> places.put(new Led(epoch, silence(model, epoch)),
                 time(model, epoch.timestampFrom(), epoch.offsetFrom())));
         }
-        Trouble.of(model).forEach(trouble -> places.put(trouble, trouble.from()));
         return places.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
     }
 

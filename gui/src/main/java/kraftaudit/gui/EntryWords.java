@@ -8,6 +8,7 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.report.VoterChangesText;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
@@ -44,6 +45,10 @@ record EntryWords(String what, String when, String whole) {
                 change.status() + ", " + VoterChangesText.what(change.change()) + ", " + VoterChangesText.appended(change) + ", "
                 + VoterChangesText.proven(change) + changed.lost().map(found -> "\n" + whole(found.finding())).orElse(""));
         }
+        if (entry instanceof Entry.Routine routine) {
+            return new EntryWords("Routine: " + routine.text(), routine.open() ? "click to fold it" : "click to list it",
+                "Routine: " + routine.text());
+        }
         if (entry instanceof Trouble trouble) {
             return new EntryWords(trouble.what(), trouble.when(), trouble.parts());
         }
@@ -68,8 +73,7 @@ record EntryWords(String what, String when, String whole) {
     }
 
     private static String line(long time, String rest) {
-        String clock = Digits.clock(time);
-        return clock.isEmpty() ? rest : clock + "  " + rest;
+        return Digits.clock(time).isEmpty() ? rest : TimeWords.second(time) + "  " + rest;
     }
 
     /** The first clause, and what was expected instead: without that, what is there says nothing. */

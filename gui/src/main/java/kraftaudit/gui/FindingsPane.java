@@ -27,6 +27,7 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.Status;
@@ -88,14 +89,12 @@ final class FindingsPane extends VBox {
         list.refresh();
     }
 
-    /** Selects what matters most: what is broken, then a change that was lost, then trouble that still lasts or was longest, then
+    /** Selects what matters most: what is broken, then a change that was lost, then the worst incident, then
      * notes. */
     void chooseFirst() {
         Comparator<Entry> byWeight = Comparator.comparingInt(FindingsPane::weight);
         list.getItems().stream().filter(entry -> weight(entry) > 0)
-            .max(byWeight.thenComparingInt(entry -> entry instanceof Trouble trouble ? trouble.rank() : 0)
-            .thenComparingDouble(entry -> entry instanceof Trouble trouble ? trouble.to() - trouble.from()
-            : -list.getItems().indexOf(entry))).ifPresent(list.getSelectionModel()::select);
+            .max(byWeight).ifPresent(list.getSelectionModel()::select);
     }
 
     private static int weight(Entry entry) {
@@ -111,9 +110,10 @@ final class FindingsPane extends VBox {
 
     /** Expands or collapses the findings of a rule. */
     private void activate(Entry entry) {
-        if (entry instanceof Entry.Several group) {
-            if (!opened.remove(group.first().ruleId())) {
-                opened.add(group.first().ruleId());
+        if (entry instanceof Entry.Several || entry instanceof Entry.Routine) {
+            String key = entry instanceof Entry.Several group ? group.first().ruleId() : Entry.Routine.KEY;
+            if (!opened.remove(key)) {
+                opened.add(key);
             }
             refill();
         } else {
@@ -133,10 +133,7 @@ final class FindingsPane extends VBox {
         } else if (entry instanceof Entry.Led led) {
             model.show(led.epoch());
         } else if (entry instanceof Trouble trouble) {
-            // When everything that belongs to it has begun: in the middle, or at the end of the log.
-            Item worst = trouble.worst();
-            model.show(worst);
-            model.cursor().set(trouble.open() ? worst.offsetTo() : (worst.offsetFrom() + worst.offsetTo()) / 2 + 1);
+            trouble.show(model);
         } else if (entry instanceof Entry.Noted noted) {
             model.go(noted.note().offset());
         }
@@ -182,7 +179,7 @@ final class FindingsPane extends VBox {
     private boolean isOf(Entry entry, Item item) {
         return entry instanceof Entry.Found found && found.item().equals(Optional.of(item)) || entry instanceof Entry.Led led
             && led.epoch().equals(item)
-            || entry instanceof Trouble trouble && trouble.worst().equals(item)
+            || entry instanceof Trouble trouble && trouble.worst().equals(Optional.of(item))
             || entry instanceof Entry.Changed changed && (itemOf(changed.change()).equals(Optional.of(item))
             || changed.lost().flatMap(Entry.Found::item).equals(Optional.of(item)));
     }
@@ -200,7 +197,7 @@ final class FindingsPane extends VBox {
             setPrefWidth(0);
             getStyleClass().add("finding-cell");
             setOnMouseClicked(e -> {
-                if (getItem() instanceof Entry.Several) {
+                if (getItem() instanceof Entry.Several || getItem() instanceof Entry.Routine) {
                     activate(getItem());
                 } else if (e.getClickCount() == 2) {
                     // As on the timeline.
@@ -232,6 +229,10 @@ final class FindingsPane extends VBox {
             } else {
                 EntryWords words = EntryWords.of(entry);
                 VBox lines = new VBox(3, words(words.what(), "plain", 56), words(words.when(), "when", 56));
+                if (entry instanceof Trouble trouble) {
+                    IncidentWords.before(trouble.incident(), 1).forEach(change -> lines.getChildren().add(words(change, "muted",
+                        56)));
+                }
                 HBox line = new HBox(10, sign(entry), lines);
                 setGraphic(line);
                 setAccessibleText(words.whole());
@@ -252,12 +253,10 @@ final class FindingsPane extends VBox {
                 : entry instanceof Entry.Several group ? Icons.severity(group.first().severity(), palette)
                 : entry instanceof Entry.Changed changed && changed.change().status() != Status.PROVEN
                 ? Icons.status(changed.change().status(), palette)
-                : entry instanceof Trouble trouble && hurts(trouble.worst()) ? Icons.sign(Look.of(trouble.worst(), 0), palette)
+                : entry instanceof Trouble trouble && !trouble.incident().planned()
+                    ? Icons.severity(trouble.incident().lasts() || trouble.incident().mayLoseData() ? Severity.IRREGULAR
+                    : Severity.NOTE, palette)
                 : entry instanceof Entry.Noted ? Icons.note() : Icons.dot(palette);
-        }
-
-        private boolean hurts(Item worst) {
-            return worst.kind() != Kind.UNDER_MIN_ISR && !model.planned().test(worst);
         }
 
         /** Text that wraps at the width of the list. A label in a cell would be cut off instead. */

@@ -1,19 +1,17 @@
 package kraftaudit.gui;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import javafx.concurrent.Task;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.reader.NothingFound;
@@ -67,21 +65,11 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
             updateProgress(1, 1);
             updateMessage("Arranging the timeline");
             Loaded loaded = new Loaded(capture, report,
-                report.clusters().stream().map(cluster -> timeline(capture, cluster)).toList(), archives);
+                report.clusters().stream().map(cluster -> ClusterLanes.of(capture, cluster)).toList(), archives);
             whole = true;
             return loaded;
         } finally {
             end(whole);
-        }
-    }
-
-    private static Timeline timeline(CaptureInput capture, ClusterReport cluster) {
-        Timeline timeline = Timeline.of(cluster);
-        try {
-            return ClusterLanes.with(timeline, capture, cluster.cluster());
-        } catch (IOException gone) {
-            // A file disappeared after the audit. The timeline of the quorum needs no files.
-            return timeline;
         }
     }
 
@@ -118,6 +106,13 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
         long now = read.addAndGet(bytes);
         updateProgress(total <= 0 ? -1 : now, Math.max(1, total));
         updateMessage(now >= total ? "Replaying and auditing" : "Reading " + megabytes(now) + " of " + megabytes(total));
+    }
+
+    @Override
+    public void examined(int percent) {
+        stopIfCancelled();
+        updateProgress(percent, 100);
+        updateMessage("Examining the history");
     }
 
     private static String megabytes(long bytes) {

@@ -13,13 +13,15 @@ import javafx.scene.layout.VBox;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answer;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.LastChange;
+import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Undecided;
-import kraftaudit.replay.Status;
+import kraftaudit.audit.words.CoverageWords;
 
 /**
  * The first sentence of the text report, in a colour that says how bad it is, and the answers that matter in this case. The other
@@ -36,12 +38,16 @@ final class VerdictBanner extends VBox {
     VerdictBanner(Answers answers, boolean differ) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
-        String[] sentences = answers.headline().split("(?<=\\.) (?=[A-Z])", 2);
+        String[] sentences = answers.headline().split("(?<=\\.) (?=[A-Z0-9])", 2);
         Label headline = headline(sentences[0]);
         FlowPane facts = new FlowPane(28, 2);
         answers.clusters().forEach(cluster -> cluster.all().stream()
             .filter(answer -> matters(answer, answers.headline()) || differ && answer instanceof RecoverFrom)
             .forEach(answer -> facts.getChildren().addAll(facts(answer))));
+        answers.clusters().stream().map(ClusterAnswers::overview).forEach(overview -> Overview.period(overview.coverage())
+            .ifPresent(period ->
+            facts.getChildren().add(fact(overview.coverage().isComplete() ? "Examined" : "Examined in part", period,
+                CoverageWords.sentence(overview.coverage()).orElse(overview.examined())))));
         getChildren().addAll(headline, facts);
         if (sentences.length > 1) {
             Label rest = FactGrid.text(sentences[1], "plain");
@@ -89,7 +95,7 @@ final class VerdictBanner extends VBox {
         if (answer instanceof LastChange last) {
             return last.change().isPresent() && !headline.contains("(" + last.answer() + ")");
         } else if (answer instanceof PartitionLeaders leaders) {
-            return leaders.isMissing() && !headline.contains(" no leader ") || leaders.state() == PartitionLeaders.State.UNKNOWN;
+            return leaders.state() == PartitionLeaders.State.UNKNOWN;
         } else if (answer instanceof Readiness readiness) {
             return readiness.state() == Readiness.State.BROKEN;
         } else if (answer instanceof Undecided undecided) {
@@ -122,17 +128,9 @@ final class VerdictBanner extends VBox {
         return both;
     }
 
-    /** The style class for the colour. Lost changes and outages are trouble, although no rule is broken. */
+    /** The style class for the colour. Green needs an all-clear; trouble that is over is calmer than trouble that lasts. */
     private static String tone(Answers answers) {
-        Severity worst = answers.worst().orElse(Severity.NOTE);
-        if (worst != Severity.NOTE) {
-            return worst.word();
-        }
-        boolean lost = answers.clusters().stream().map(cluster -> cluster.lastChange())
-            .flatMap((LastChange last) -> last.change().stream())
-            .anyMatch(change -> change.status() == Status.LOST);
-        boolean outage = answers.clusters().stream().anyMatch(cluster -> cluster.partitionLeaders().isMissing());
-        boolean decided = answers.clusters().stream().allMatch(cluster -> cluster.lastChange().isDecided());
-        return lost || outage ? "irregular" : decided ? "sound" : "open";
+        return answers.tone().filter(tone -> tone != Severity.NOTE).map(Severity::word).orElse(answers.isAllClear() ? "sound"
+            : "open");
     }
 }

@@ -44,12 +44,16 @@ class IncidentTest {
         opened.open("night-of-trouble");
         String happened = opened.get(() -> Trouble.of(opened.window().view().orElseThrow().model()).stream().map(Trouble::what)
             .toList().toString());
-        assertTrue(happened.contains("Brokers 12 and 13 were fenced; 4 partitions had no leader"), happened);
-        assertTrue(opened.words("verdict").startsWith("21 partitions have no leader when the log ends"), opened.words("verdict"));
+        assertTrue(happened.contains("Brokers 12 and 13 went down without a controlled shutdown: 4 partitions offline"),
+            happened);
+        assertTrue(opened.words("verdict").startsWith("Partition metrics-0 got a leader that was out of sync"),
+            opened.words("verdict"));
         assertTrue(opened.words("verdict").contains("Not proven\nrecords 412 to 479") && !opened.words("verdict").contains("KIP"),
             opened.words("verdict"));
-        assertEquals("21 partitions without a leader", opened.get(() -> opened.model().selected().get().orElseThrow().label()),
-            "the window opens at what still lasts");
+        assertEquals("4 partitions without a leader", opened.get(() -> opened.model().selected().get().orElseThrow().label()),
+            "the window opens at the worst incident");
+        assertTrue(opened.get(() -> opened.model().viewport().get().to() < opened.model().whole().timeTo()), "and zoomed to it");
+        opened.run(() -> Trouble.of(opened.model()).get(1).show(opened.model()));
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("epoch 4 · leader 3", besideTheAxis("epochs"), "its only record is the last one of the log");
@@ -60,7 +64,7 @@ class IncidentTest {
             () -> opened.words("state"));
         assertTrue(opened.node("verdict").getStyleClass().contains("irregular"), "in the colour of trouble");
         Label rest = opened.get(() -> (Label) opened.node("verdict").lookup(".plain"));
-        assertTrue(!rest.isVisible() && rest.getText().startsWith("The first has had none since 2026-12-17 09:12:18Z"),
+        assertTrue(!rest.isVisible() && rest.getText().startsWith("21 partitions are offline when the log ends"),
             rest.getText());
         opened.run(() -> ((Hyperlink) opened.node("more")).fire());
         assertTrue(rest.isVisible());

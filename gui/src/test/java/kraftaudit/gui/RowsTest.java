@@ -111,7 +111,8 @@ class RowsTest {
         List<Look> marks = model(Samples.folder("lost-voter-change")).whole().lanes().stream()
             .filter(lane -> lane.group() == Group.FINDINGS).flatMap(lane -> lane.items().stream())
             .sorted(Comparator.comparing(Item::label)).map(item -> Look.of(item, 0)).toList();
-        assertEquals(List.of(Look.NOTE, Look.NOTE, Look.NOTE, Look.LOST_CHANGE), marks, "E09, R02, V07 and V10");
+        assertEquals(List.of(Look.NOTE, Look.NOTE, Look.NOTE, Look.NOTE, Look.NOTE, Look.LOST_CHANGE), marks,
+            "E09, H07, H08, R02, V07 and V10");
     }
 
     private static boolean planned(String sample) throws Exception {

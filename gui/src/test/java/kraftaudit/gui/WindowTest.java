@@ -44,7 +44,7 @@ class WindowTest extends LostVoterChange {
         String findings = opened.words("findings");
         assertTrue(opened.words("verdict").startsWith(Answers.of(opened.get(() -> opened.view().report())).headline() + "\n"),
             opened.words("verdict"));
-        assertTrue(findings.contains("Adding controller 4 was lost\n20:06:59Z  offset 54  leader 1"), findings);
+        assertTrue(findings.contains("Adding controller 4 was lost\n2026-11-29 20:06:59Z  offset 54  leader 1"), findings);
         assertTrue(findings.contains("Controller 3 took over"), findings);
         assertFalse(findings.contains("The voter change at offset 54 was lost"), "it is told once");
         String state = opened.words("state");

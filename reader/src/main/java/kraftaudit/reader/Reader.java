@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.batch.LogScan;
+import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -104,9 +104,11 @@ public final class Reader {
             }
         });
         List<Scan> bootstraps = new ArrayList<>(scans(directory, FileKind.ZERO_CHECKPOINT, byFile));
-        bootstraps.addAll(scans(directory, FileKind.BOOTSTRAP_CHECKPOINT, byFile));
         List<Scan> checkpoints = new ArrayList<>(scans(directory, FileKind.CHECKPOINT, byFile));
-        checkpoints.addAll(scans(directory, FileKind.CHECKPOINT_DELETED, byFile));
+        for (Scan renamed : scans(directory, FileKind.CHECKPOINT_DELETED, byFile)) {
+            (renamed.file().isZeroCheckpoint() ? bootstraps : checkpoints).add(renamed);
+        }
+        bootstraps.addAll(scans(directory, FileKind.BOOTSTRAP_CHECKPOINT, byFile));
         checkpoints.sort(Comparator.comparing(scan -> scan.file().ownName()));
         List<Scan> segments = scans(directory, FileKind.SEGMENT, byFile);
         return new DirectoryScan(directory, CleanedSegments.before(segments, scans(directory, FileKind.SEGMENT_DELETED, byFile),

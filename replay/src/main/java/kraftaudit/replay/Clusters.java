@@ -15,7 +15,6 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
-import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
@@ -144,7 +143,7 @@ final class Clusters {
      * {@link #setStraysAside}.
      */
     private static boolean holdsLog(DirectoryScan scan) {
-        return scan.hadLog() || scan.bootstraps().stream().anyMatch(b -> b.file().kind() == FileKind.ZERO_CHECKPOINT);
+        return scan.hadLog() || scan.bootstraps().stream().anyMatch(b -> b.file().isZeroCheckpoint());
     }
 
     static Optional<String> clusterId(DirectoryScan scan) {

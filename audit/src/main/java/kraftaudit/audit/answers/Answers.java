@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
 import kraftaudit.replay.Status;
 
@@ -28,19 +29,28 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         List<ClusterAnswers> clusters = new ArrayList<>();
         for (ClusterReport cluster : report.clusters()) {
             List<String> rules = (alone ? report.outcomes() : cluster.outcomes()).stream().filter(o -> !o.undecided().isEmpty())
+                .filter(o -> o.rule().family() != Family.H)
                 .map(o -> o.rule().id()).toList();
-            clusters.add(ClusterAnswers.of(cluster, report.profile(), rules,
+            clusters.add(ClusterAnswers.of(cluster, report, rules,
                 FindingLine.of(alone ? report.findings() : cluster.findings())));
         }
         return new Answers(Headline.of(report, clusters), report.worst(), clusters, alone ? List.of()
             : FindingLine.of(report.sharedFindings()));
     }
 
-    /** How bad the headline is. A lost change, an outage and an urgent restart are trouble too; empty if all is well. */
+    /** How bad the headline is. A lost change and an urgent restart are trouble too; empty if all is well. */
     public Optional<Severity> tone() {
-        boolean trouble = clusters.stream().anyMatch(cluster -> cluster.partitionLeaders().isMissing()
-            || cluster.findings().stream().anyMatch(finding -> finding.ruleId().equals(Headline.MISSED_VOTERS))
+        boolean trouble = clusters.stream().anyMatch(cluster ->
+            cluster.findings().stream().anyMatch(finding -> finding.ruleId().equals(Headline.MISSED_VOTERS))
             || cluster.lastChange().change().filter(change -> change.status() == Status.LOST).isPresent());
-        return trouble && !worst.equals(Optional.of(Severity.VIOLATION)) ? Optional.of(Severity.IRREGULAR) : worst;
+        return trouble && !worst.equals(Optional.of(Severity.VIOLATION)) ? Optional.of(Severity.IRREGULAR)
+            : worst.or(() -> isAllClear() ? Optional.empty() : Optional.of(Severity.NOTE));
+    }
+
+    /** Whether everything was examined and decided, with no incident and nothing worse than a note. */
+    public boolean isAllClear() {
+        return worst.orElse(Severity.NOTE) == Severity.NOTE && clusters.stream().allMatch(cluster ->
+            cluster.lastChange().isDecided()
+            && cluster.overview().incidents().isEmpty() && cluster.overview().coverage().isComplete());
     }
 }

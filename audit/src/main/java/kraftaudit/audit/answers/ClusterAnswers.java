@@ -3,14 +3,17 @@ package kraftaudit.audit.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.reader.record.Profile;
+import kraftaudit.audit.English;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.state.Origin;
 
 /**
  * The answers for one cluster.
@@ -19,13 +22,23 @@ import kraftaudit.replay.VoterSpan;
  * @param copies    number of copies
  * @param voters    committed voters over time, oldest first
  * @param findings  root cause first; none if no rule was applied
+ * @param overview  incidents, routine and coverage
  */
 public record ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
     RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided, List<VotersSince> voters,
-    List<FindingLine> findings) {
+    List<FindingLine> findings, Overview overview) {
     public ClusterAnswers {
         voters = List.copyOf(voters);
         findings = List.copyOf(findings);
+    }
+
+    /** For a cluster whose history was not examined. */
+    public ClusterAnswers(String clusterId, int copies, CommittedVoters committedVoters, LastChange lastChange,
+        RecoverFrom recoverFrom, PartitionLeaders partitionLeaders, Readiness kip1262, Undecided undecided,
+        List<VotersSince> voters, List<FindingLine> findings) {
+        this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
+            new Overview(Coverage.none(Coverage.Reason.NO_LOG), English.count(copies, "copy"), List.of(), Optional.empty(),
+                List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided)));
     }
 
     /**
@@ -41,13 +54,37 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         }
     }
 
-    static ClusterAnswers of(ClusterReport report, Profile profile, List<String> undecidedRules, List<FindingLine> found) {
+    static ClusterAnswers of(ClusterReport report, AuditReport whole, List<String> undecidedRules, List<FindingLine> found) {
         CaptureHistory history = report.cluster();
         Recovery recovery = Recovering.recovery(history, report.wrongCheckpoints());
         LastChange last = LastChange.of(history);
-        return new ClusterAnswers(report.clusterId(), history.copies().size(), CommittedVoters.of(history, recovery), last,
-            RecoverFrom.of(history, recovery), report.leaders(), Readiness.of(history, profile).beside(found),
-            Undecided.of(history, last, recovery, StoppedAnswer.of(history)).with(undecidedRules, found), voters(history), found);
+        CommittedVoters voters = CommittedVoters.of(history, recovery);
+        RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList());
+        Readiness kip1262 = Readiness.of(history, whole.profile()).beside(found);
+        Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history));
+        Undecided undecided = records.with(undecidedRules, found);
+        List<Answer> brief = new ArrayList<>(last.change().isEmpty() && last.isDecided() && !voters.ids().isEmpty()
+            && BeyondCopies.of(history, recovery).isEmpty()
+            ? List.of(new CommittedVoters(voters.ids(), voters.reason() + "; no change")) : List.of(voters, last));
+        brief.addAll(List.of(kip1262.brief(history), from));
+        if (!report.leaders().isMissing()) {
+            // Otherwise the incidents and the routine say it.
+            brief.add(report.leaders());
+        }
+        if (undecided != records || !last.isDecided() || history.options().highWatermark().isPresent() || !isTailIdle(report,
+            recovery)) {
+            brief.add(undecided);
+        }
+        return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from, report.leaders(), kip1262,
+            undecided,
+            voters(history), found, Overview.of(report.analysis(), voters, brief));
+    }
+
+    /** Whether the records that are not proven change nothing, as in nearly every capture. */
+    private static boolean isTailIdle(ClusterReport report, Recovery recovery) {
+        List<Origin> decisions = report.analysis().journal().times();
+        return !decisions.isEmpty() && decisions.get(decisions.size() - 1).offset() < recovery.provenEnd()
+            && BeyondCopies.of(report.cluster(), recovery).isEmpty();
     }
 
     /** All answers, in the order of every output. */

@@ -5,11 +5,11 @@ import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.VoterSet;
 
 /**
  * Who votes, as far as it is proven.
@@ -59,6 +59,9 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             return "as the first node was formatted; no later voters record is proven";
         }
         boolean checkpoint = record.get().kind() == Cause.Kind.CHECKPOINT;
+        if (checkpoint && !main.held().isEmpty() && span.from() <= main.held().startOffset()) {
+            return "proven since the log begins";
+        }
         return "proven; " + (checkpoint ? "in the checkpoint that ends at " + (record.get().offset() + 1)
             : "since offset " + record.get().offset()
             + When.text(", ", record.get().timestamp()));

@@ -1,5 +1,7 @@
 package kraftaudit.audit.answers;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,18 +10,20 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 
 /**
- * The sentence about what matters most: a broken promise, a lost change, something odd, something undecided, or that all is well.
+ * The first line: the top of one ranked list of {@link Concern}s, or that all is well. What was not read or examined is always
+ * named.
  */
 final class Headline {
-    private static final String SOUND_QUORUM = "The quorum shows no fault";
     /** The rule about nodes that can split the quorum unless they are restarted. */
     static final String MISSED_VOTERS = "V23";
 
@@ -27,15 +31,62 @@ final class Headline {
     }
 
     static String of(AuditReport report, List<ClusterAnswers> answers) {
-        List<Finding> read = report.findings().stream().filter(finding -> !Unread.isOne(finding)).toList();
-        String first = Unread.sentence(report.findings()).map(unread -> unread + " ").orElse("") + restart(read);
-        return first + event(report, read, answers, !first.isEmpty());
+        List<Finding> read = report.findings().stream().filter(finding -> !Unread.isOne(finding)
+            && finding.rule().family() != Family.H).toList();
+        List<Concern> concerns = concerns(report, read, answers);
+        List<String> sentences = new ArrayList<>();
+        Unread.sentence(report.findings()).ifPresent(sentences::add);
+        boolean faulty = read.stream().anyMatch(finding -> finding.severity() != Severity.NOTE);
+        Optional<Transition> open = answers.stream().flatMap(a -> a.lastChange().change().stream())
+            .filter(c -> c.status() == Status.UNPROVEN).findFirst();
+        if (answers.size() > 1 && !faulty && (!concerns.isEmpty() || open.isPresent())) {
+            sentences.add("These are copies of " + answers.size() + " clusters.");
+        }
+        told(concerns).forEach(concern -> sentences.add(concern.words().get()));
+        if (!faulty) {
+            remarks(report, read, answers, concerns.stream().allMatch(concern -> concern.level() == Concern.Level.ACT_NOW), open,
+                sentences);
+        }
+        answers.stream().flatMap(cluster -> CoverageWords.sentence(cluster.overview().coverage()).stream()).distinct()
+            .forEach(sentences::add);
+        return String.join(" ", sentences);
     }
 
-    private static String restart(List<Finding> findings) {
+    /** What matters most first. */
+    private static List<Concern> concerns(AuditReport report, List<Finding> findings, List<ClusterAnswers> answers) {
+        List<Concern> concerns = new ArrayList<>();
+        Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList())
+            .forEach(reformatted -> concerns.add(new Concern(Concern.Level.ACT_NOW, reformatted::advice)));
+        restart(findings).ifPresent(concerns::add);
+        found(findings, Severity.VIOLATION, "violation", Concern.Level.LOST).ifPresent(concerns::add);
+        for (int i = 0; i < answers.size(); i++) {
+            CaptureHistory cluster = report.clusters().get(i).cluster();
+            answers.get(i).lastChange().change().filter(change -> change.status() == Status.LOST)
+                .ifPresent(change -> concerns.add(new Concern(Concern.Level.LOST, () -> lost(cluster, change))));
+        }
+        found(findings, Severity.IRREGULAR, "irregularity", Concern.Level.AT_RISK).ifPresent(concerns::add);
+        answers.forEach(cluster -> cluster.overview().incidents().forEach(incident -> concerns.add(Concern.of(incident))));
+        concerns.sort(Comparator.comparing(Concern::level));
+        return concerns;
+    }
+
+    /** All that needs action now, the first of the rest, and after a loss also what is down. */
+    private static List<Concern> told(List<Concern> ranked) {
+        List<Concern> told = new ArrayList<>();
+        for (Concern concern : ranked) {
+            Concern.Level last = told.isEmpty() ? Concern.Level.ACT_NOW : told.get(told.size() - 1).level();
+            if (last == Concern.Level.ACT_NOW || last == Concern.Level.LOST && concern.level() == Concern.Level.DOWN) {
+                told.add(concern);
+            }
+        }
+        return told;
+    }
+
+    private static Optional<Concern> restart(List<Finding> findings) {
         List<String> nodes = copies(findings.stream().filter(found -> found.ruleId().equals(MISSED_VOTERS)));
-        return nodes.isEmpty() ? "" : "Restart " + English.and(nodes) + (nodes.size() == 1 ? " once it has" : " once they have")
-            + " caught up, or a missed voter change can split the quorum. ";
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Concern(Concern.Level.ACT_NOW, () -> "Restart "
+            + English.and(nodes) + (nodes.size() == 1 ? " once it has" : " once they have")
+            + " caught up, or a missed voter change can split the quorum."));
     }
 
     /** Only notes, since records can have been written while a node was copied. But no clean bill either. */
@@ -54,27 +105,13 @@ final class Headline {
         return findings.map(found -> found.where().copy()).distinct().toList();
     }
 
-    /** @param more whether something wrong was told already */
-    private static String event(AuditReport report, List<Finding> findings, List<ClusterAnswers> answers, boolean more) {
-        Optional<Severity> worst = findings.stream().map(Finding::severity).min(Severity::compareTo);
-        if (worst.equals(Optional.of(Severity.VIOLATION))) {
-            return found(findings, Severity.VIOLATION, "violation");
-        }
-        for (ClusterReport cluster : report.clusters()) {
-            Optional<Transition> lost = LastChange.of(cluster.cluster()).change()
-                .filter(change -> change.status() == Status.LOST);
-            if (lost.isPresent()) {
-                return lost(cluster.cluster(), lost.get());
-            }
-        }
-        if (worst.equals(Optional.of(Severity.IRREGULAR))) {
-            return found(findings, Severity.IRREGULAR, "irregularity");
-        }
-        Optional<Transition> open = answers.stream().flatMap(a -> a.lastChange().change().stream())
-            .filter(c -> c.status() == Status.UNPROVEN).findFirst();
-        // Without a leader clients stand still, though every rule holds.
-        Optional<String> outage = answers.stream().map(ClusterAnswers::partitionLeaders).filter(PartitionLeaders::isMissing)
-            .map(leaders -> English.sentences(List.of(leaders.reason().split("; ")))).findFirst();
+    /**
+     * Adds what limits a report without faults.
+     *
+     * @param calm whether there was no incident either
+     */
+    private static void remarks(AuditReport report, List<Finding> findings, List<ClusterAnswers> answers, boolean calm,
+        Optional<Transition> open, List<String> sentences) {
         boolean few = false;
         Optional<Leader> later = Optional.empty();
         for (ClusterReport cluster : report.clusters()) {
@@ -84,21 +121,34 @@ final class Headline {
         }
         String cut = cut(findings, later) + (findings.stream().anyMatch(found -> found.ruleId().equals("R07"))
             ? "It is undecided whether the voters lost records, or were copied before an observer. " : "");
-        String quorum = outage.isPresent() ? SOUND_QUORUM : more || !cut.isEmpty() ? "Nothing else is wrong"
+        if (!cut.isEmpty()) {
+            sentences.add(cut.strip());
+        }
+        boolean clear = answers.stream().allMatch(one -> one.overview().coverage().isComplete() && !one.partitionLeaders()
+            .isMissing());
+        String good = !clear ? "No incident was found" : !sentences.isEmpty() ? "Nothing else is wrong"
             : few && open.isPresent() ? "No rule is broken" : "Nothing is wrong";
-        return (answers.size() > 1 && (outage.isPresent() || open.isPresent()) ? "These are copies of " + answers.size()
-            + " clusters. " : "") + cut + outage.map(times -> times + ". ").orElse("")
-            + open.map(change -> undecided(quorum, change)).orElseGet(() -> fine(quorum, report, answers))
-            + (!few ? "" : answers.size() > 1 ? " Not every cluster has a majority of its voters here."
-            : " No majority of the voters was copied.");
+        open.ifPresent(change -> sentences.add((calm ? good + ", but it" : "It") + undecided(change)));
+        if (calm && open.isEmpty()) {
+            sentences.add(fine(good, report, answers));
+        }
+        if (few) {
+            sentences.add(answers.size() > 1 ? "Not every cluster has a majority of its voters here."
+                : "No majority of the voters was copied.");
+        }
     }
 
-    private static String found(List<Finding> findings, Severity severity, String name) {
-        List<FindingLine> all = FindingLine.of(findings.stream().filter(f -> f.severity() == severity).toList());
-        FindingLine first = all.get(0);
-        long count = all.stream().mapToLong(FindingLine::count).sum();
-        String where = first.what().startsWith("could not") && !first.where().isEmpty() ? first.where() + " " : "";
-        return English.count(count, name) + (count == 1 ? ": " : ", first of them: ") + where + first.what() + ".";
+    /** The root cause among the findings of a severity. */
+    private static Optional<Concern> found(List<Finding> findings, Severity severity, String name, Concern.Level level) {
+        List<Finding> all = findings.stream().filter(f -> f.severity() == severity).toList();
+        return all.stream().findFirst().map(root -> new Concern(level, () -> {
+            FindingLine first = FindingLine.of(List.of(root)).get(0);
+            long more = all.stream().mapToLong(Finding::count).sum() - 1;
+            String where = root.subject().isEmpty() && root.where().offset().isEmpty() && !first.where().isEmpty() ? first.where()
+                + " " : "";
+            return English.sentences(List.of(name)) + ": " + where + first.what() + (more == 0 ? "" : " (and "
+                + English.count(more, "more " + name) + ")") + ".";
+        }));
     }
 
     private static String lost(CaptureHistory history, Transition change) {
@@ -114,8 +164,8 @@ final class Headline {
             .min(Map.Entry.comparingByKey()).map(e -> OptionalInt.of(e.getValue().id())).orElse(OptionalInt.empty());
     }
 
-    private static String undecided(String good, Transition change) {
-        return good + ", but it is undecided whether the last voter change (" + LastChange.what(change) + ", offset "
+    private static String undecided(Transition change) {
+        return " is undecided whether the last voter change (" + LastChange.what(change) + ", offset "
             + change.offset() + ") was committed: " + written(change) + ".";
     }
 
@@ -144,12 +194,8 @@ final class Headline {
         if (proven == 0) {
             return "No rule is broken, but nothing in " + captured + " is proven committed.";
         }
-        if (word.equals(SOUND_QUORUM)) {
-            // The outage is the news.
-            return word + (proven == end ? "" : " up to offset " + proven + " of " + end)
-                + (notes == 0 ? "." : " (" + English.count(notes, "note") + ").");
-        }
-        return good + captured + voters + ", " + (proven == end ? "everything up to offset " + end + " is proven."
-            : "proven up to offset " + proven + " of " + end + ".");
+        return good + captured + voters + ", " + (proven == end ? "everything up to offset " + end + " is proven"
+            : "proven up to offset " + proven + " of " + end)
+            + Overview.period(answers.get(0).overview().coverage()).map(period -> ". The log covers " + period).orElse("") + ".";
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kraftaudit.audit.words.Zone;
 
 /** Reads moments as people type them and as they paste them from reports, {@code server.log} and dashboards. */
 final class MomentParser {

@@ -1,5 +1,17 @@
 package kraftaudit.audit.answers;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+
 /** Whether every partition always had a leader. While one has none, nobody can write to it or read from it. */
 public record PartitionLeaders(State state, String reason) implements Answer {
     /** What is known. */
@@ -12,7 +24,7 @@ public record PartitionLeaders(State state, String reason) implements Answer {
         MISSING("MISSING"),
         /** No partition was ever created. */
         NO_PARTITIONS("no partitions"),
-        /** The log is not here, could not be read a second time, or has too many records of partitions for a quick answer. */
+        /** Nothing was found, but not everything could be examined. */
         UNKNOWN("unknown");
 
         private final String word;
@@ -25,6 +37,43 @@ public record PartitionLeaders(State state, String reason) implements Answer {
     /** Nothing is known about partitions. */
     public static final PartitionLeaders UNKNOWN =
         new PartitionLeaders(State.UNKNOWN, "these copies hold no record of a partition");
+
+    /** The answer for a cluster. An orderly shutdown of all brokers at the end of the log does not count. */
+    public static PartitionLeaders of(Analysis analysis) {
+        List<Episode> ended = new ArrayList<>();
+        List<Episode> lasting = new ArrayList<>();
+        String shutdown = "";
+        for (Incident incident : analysis.incidents()) {
+            for (Episode episode : incident.of(Episode.Type.OFFLINE)) {
+                if (incident.planned() && episode.lasts()) {
+                    shutdown = shutdown.isEmpty() ? " before the shutdown at " + TimeWords.second(episode.began().time())
+                        : shutdown;
+                } else {
+                    (episode.lasts() ? lasting : ended).add(episode);
+                }
+            }
+        }
+        List<String> clauses = new ArrayList<>();
+        Stream.of(lasting, ended).forEach(episodes -> episodes.sort(Comparator.comparingLong(episode ->
+            episode.from().offset())));
+        if (!lasting.isEmpty()) {
+            clauses.add(IncidentWords.lasting(Reach.of(lasting, analysis.last()), " offline"));
+        }
+        if (!ended.isEmpty()) {
+            clauses.add(IncidentWords.ended(ended, analysis.last(), " offline") + " on");
+        }
+        Coverage coverage = analysis.coverage();
+        if (!clauses.isEmpty()) {
+            return new PartitionLeaders(State.MISSING, String.join("; ", clauses));
+        } else if (!coverage.isComplete()) {
+            return new PartitionLeaders(State.UNKNOWN, coverage.from().isEmpty() ? "no log could be examined"
+                : "none was missing in what could be examined" + shutdown);
+        } else if (!analysis.health().hasPartitions()) {
+            return new PartitionLeaders(State.NO_PARTITIONS, "the log names no partition");
+        }
+        return new PartitionLeaders(coverage.from().orElseThrow().offset() == 0 ? State.ALWAYS : State.NO_GAP_HERE,
+            shutdown.isEmpty() ? "no partition was without one" : "no gap" + shutdown);
+    }
 
     /** Whether some partition had no leader. */
     public boolean isMissing() {

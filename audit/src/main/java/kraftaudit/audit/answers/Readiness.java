@@ -7,6 +7,7 @@ import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Registrations;
+import kraftaudit.audit.Severity;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
@@ -48,10 +49,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
 
     static Readiness of(CaptureHistory history, Profile profile) {
         Optional<Branch> main = history.main();
-        Optional<Integer> level = main.flatMap(
-            branch -> Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION)))
-            .map(steps -> steps.at(Long.MAX_VALUE)).filter(Step::known).flatMap(Step::value)
-            .or(() -> ofCheckpoint(history));
+        Optional<Integer> level = level(history);
         if (level.isEmpty()) {
             return new Readiness(State.UNKNOWN, List.of(), "these copies do not show metadata.version");
         }
@@ -70,6 +68,17 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
             "metadata.version is " + MetadataVersions.shown(level.get()) + "; due from "
             + first + " on" + provisional + (obstacles.isEmpty() ? ""
             : "; upgrade to " + first + " blocked: " + String.join(", ", obstacles)));
+    }
+
+    private static Optional<Integer> level(CaptureHistory history) {
+        return history.main().flatMap(branch -> Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION)))
+            .map(steps -> steps.at(Long.MAX_VALUE)).filter(Step::known).flatMap(Step::value).or(() -> ofCheckpoint(history));
+    }
+
+    /** For the first screen: what blocks an upgrade is the same for nearly every cluster. */
+    Readiness brief(CaptureHistory history) {
+        return state != State.NOT_NEEDED ? this
+            : new Readiness(state, obstacles, "metadata.version is " + MetadataVersions.shown(level(history).orElseThrow()));
     }
 
     /** The level in the newest checkpoint, for copies whose log does not reach it. */
@@ -104,9 +113,14 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
 
     /** This answer, unless the findings have a broken rule about the cluster id: that decides. */
     Readiness beside(List<FindingLine> findings) {
-        List<String> broken = findings.stream().map(FindingLine::ruleId).filter(id -> id.matches("M1[0-7]")).distinct().toList();
-        return broken.isEmpty() || state == State.BROKEN ? this
-            : new Readiness(State.BROKEN, obstacles, "see " + English.and(broken) + " below; " + reason);
+        List<FindingLine> about = findings.stream().filter(found -> found.ruleId().matches("M1[0-7]")).toList();
+        if (about.isEmpty() || state == State.BROKEN) {
+            return this;
+        }
+        String rules = English.and(about.stream().map(FindingLine::ruleId).distinct().toList());
+        return about.stream().allMatch(found -> found.severity() == Severity.NOTE) ? new Readiness(state, obstacles, reason
+            + "; with a note, " + rules)
+            : new Readiness(State.BROKEN, obstacles, "see " + rules + " below; " + reason);
     }
 
     @Override

@@ -2,6 +2,8 @@ package kraftaudit.audit.changes;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Kind;
 
 /**
@@ -20,12 +22,9 @@ public record ChangeGroup(Optional<LoggedChange> cause, List<LoggedChange> effec
      *
      * @return empty if nothing is wanted
      */
-    Optional<ChangeGroup> only(Wanted wanted) {
-        if (wanted.isAll()) {
-            return Optional.of(this);
-        }
-        List<LoggedChange> left = effects.stream().filter(effect -> wanted.wants(effect.change())).toList();
-        if (left.isEmpty() && cause.filter(logged -> wanted.wants(logged.change())).isEmpty()) {
+    Optional<ChangeGroup> only(Predicate<Change> wanted) {
+        List<LoggedChange> left = effects.stream().filter(effect -> wanted.test(effect.change())).toList();
+        if (left.isEmpty() && cause.filter(logged -> wanted.test(logged.change())).isEmpty()) {
             return Optional.empty();
         }
         boolean whole = cause.filter(logged -> logged.change().entity().kind() == Kind.TOPIC).isPresent();

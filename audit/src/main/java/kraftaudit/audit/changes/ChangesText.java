@@ -59,8 +59,18 @@ public final class ChangesText implements Consumer<ChangeGroup> {
 
     @Override
     public void accept(ChangeGroup group) {
+        Page page = line(group.first(), ChangeWords.of(group));
+        effects(group, WORDS + 2, page);
+        out.accept(page.toString());
+    }
+
+    /** A line that stands for several groups, at the place of their first change. */
+    void folded(LoggedChange first, String words) {
+        out.accept(line(first, words).toString());
+    }
+
+    private Page line(LoggedChange first, String words) {
         groups++;
-        LoggedChange first = group.first();
         Origin at = first.change().at();
         Optional<String> time = at.checkpoint() ? Optional.empty() : Times.local(at.timestamp());
         Page page = new Page(style);
@@ -77,9 +87,6 @@ public final class ChangesText implements Consumer<ChangeGroup> {
         unproven = first.status() == Status.UNPROVEN || unproven && first.status() == Status.LOST;
         String status = first.status() == Status.LOST ? "LOST: "
             : first.isOfOtherQuorum() ? "only on " + English.and(first.copies()) + ": " : "";
-        page.line(INDENT, WORDS, place + " ".repeat(Math.max(2, WORDS - INDENT - place.length())) + status
-            + ChangeWords.of(group));
-        effects(group, WORDS + 2, page);
-        out.accept(page.toString());
+        return page.line(INDENT, WORDS, place + " ".repeat(Math.max(2, WORDS - INDENT - place.length())) + status + words);
     }
 }

@@ -8,11 +8,16 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.StateFold;
 
 /** What changed in one cluster in a period, in the order of the log. Lost changes come where their branch parts. */
@@ -22,17 +27,26 @@ public final class ClusterChanges {
     private final Wanted wanted;
     private final long from;
     private final long to;
+    private final Period period;
+    /** Changes of brokers' settings that a wanted topic inherits, by offset. */
+    private final Set<Long> inherited = ConcurrentHashMap.newKeySet();
 
     /**
      * @param from first offset
      * @param to   exclusive
      */
     public ClusterChanges(CaptureInput whole, CaptureHistory cluster, Wanted wanted, long from, long to) {
+        this(whole, cluster, wanted, Period.ofOffsets(from, to));
+    }
+
+    /** For a period that may have been given as times, which other branches reach at other offsets. */
+    public ClusterChanges(CaptureInput whole, CaptureHistory cluster, Wanted wanted, Period period) {
         this.wanted = wanted;
         this.whole = whole;
         this.cluster = cluster;
-        this.from = from;
-        this.to = to;
+        this.period = period;
+        this.from = period.from();
+        this.to = period.to();
     }
 
     /** As {@link #ClusterChanges(CaptureInput, CaptureHistory, Wanted, long, long)}, with nothing left out. */
@@ -46,7 +60,7 @@ public final class ClusterChanges {
      * @throws IOException when a file cannot be read any more
      */
     public void groups(Consumer<ChangeGroup> listener) throws IOException {
-        Grouping grouping = new Grouping(group -> group.only(wanted).ifPresent(listener));
+        Grouping grouping = new Grouping(wanted.isAll() ? listener : group -> group.only(this::wants).ifPresent(listener));
         all(grouping::add);
         grouping.finish();
     }
@@ -61,7 +75,7 @@ public final class ClusterChanges {
         for (Branch main : cluster.main().stream().toList()) {
             walk(main, from, to, net);
         }
-        return net.changes().stream().filter(logged -> wanted.wants(logged.change())).toList();
+        return net.changes().stream().filter(logged -> wants(logged.change())).toList();
     }
 
     /**
@@ -84,15 +98,11 @@ public final class ClusterChanges {
      * @throws IOException when a file cannot be read any more
      */
     public Outages outages(Consumer<Outage> listener) throws IOException {
-        Availability availability = new Availability(wanted::wants, listener);
-        for (Branch main : cluster.main().stream().toList()) {
-            try (StateFold fold = new StateFold(cluster, main, whole.schemas(), whole.profile())) {
-                fold.advance(from, Change.Listener.NONE);
-                availability.follow(fold, to, cluster);
-            }
-        }
-        return new Outages(availability.finish(cluster), List.copyOf(availability.unclean()), availability.hasPartitions(),
-            availability.hasGap());
+        return OutageView.of(whole.analysis(cluster).orThrow(), wanted, from, to, listener);
+    }
+
+    private boolean wants(Change change) {
+        return wanted.wants(change) || change.entity().kind() == Kind.CONFIG && inherited.contains(change.at().offset());
     }
 
     /**
@@ -102,7 +112,7 @@ public final class ClusterChanges {
      */
     public void each(Consumer<LoggedChange> listener) throws IOException {
         all(logged -> {
-            if (wanted.wants(logged.change())) {
+            if (wants(logged.change())) {
                 listener.accept(logged);
             }
         });
@@ -110,12 +120,12 @@ public final class ClusterChanges {
 
     private void all(Consumer<LoggedChange> listener) throws IOException {
         Deque<Branch> others = new ArrayDeque<>(
-            cluster.branches().stream().filter(branch -> !branch.isMain() && fork(branch) < to)
+            cluster.branches().stream().filter(branch -> !branch.isMain())
             .sorted(Comparator.comparingLong(ClusterChanges::fork)).toList());
         Map<Branch, List<LoggedChange>> lost = new HashMap<>();
         for (Branch other : others) {
             lost.put(other, new ArrayList<>());
-            walk(other, Math.max(from, fork(other)), to, lost.get(other)::add);
+            walkAside(other, lost.get(other)::add);
         }
         for (Branch main : cluster.main().stream().toList()) {
             walk(main, from, to, change -> {
@@ -128,6 +138,20 @@ public final class ClusterChanges {
         others.forEach(other -> lost.get(other).forEach(listener));
     }
 
+    /** Another branch can be longer than the main one, and has its own times. */
+    private void walkAside(Branch branch, Consumer<LoggedChange> listener) throws IOException {
+        long first = from;
+        long end = to >= cluster.main().orElseThrow().held().endOffset() && to > from + 1 ? Long.MAX_VALUE : to;
+        if (period.timeFrom().isPresent()) {
+            LogClock clock = new LogClock(cluster, branch);
+            first = clock.firstAfter(period.timeFrom().getAsLong() - 1).orElse(Long.MAX_VALUE);
+            end = clock.firstAfter(period.timeTo().getAsLong() - 1).orElse(Long.MAX_VALUE);
+        }
+        if (Math.max(first, fork(branch)) < end) {
+            walk(branch, Math.max(first, fork(branch)), end, listener);
+        }
+    }
+
     private static long fork(Branch branch) {
         return branch.forkOffset().orElse(0);
     }
@@ -135,7 +159,13 @@ public final class ClusterChanges {
     private void walk(Branch branch, long first, long end, Consumer<LoggedChange> listener) throws IOException {
         try (StateFold fold = new StateFold(cluster, branch, whole.schemas(), whole.profile(), wanted.needsPartitions())) {
             fold.advance(first, Change.Listener.NONE);
-            fold.advance(end, change -> listener.accept(new LoggedChange(change, cluster)));
+            fold.advance(end, change -> {
+                if (change.entity().kind() == Kind.CONFIG && wanted.name().isPresent() && change.differences().stream()
+                    .anyMatch(setting -> InheritedSettings.reaches(wanted, fold.state(), change.entity(), setting.attribute()))) {
+                    inherited.add(change.at().offset());
+                }
+                listener.accept(new LoggedChange(change, cluster));
+            });
         }
     }
 }

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.PartitionChange;
 import kraftaudit.replay.state.Partitions;
 import kraftaudit.replay.state.Value;
 
@@ -22,8 +24,6 @@ import kraftaudit.replay.state.Value;
  * broker.
  */
 final class Grouping {
-    private static final String TOPIC = "topic ";
-
     private final Consumer<ChangeGroup> listener;
     private final List<LoggedChange> batch = new ArrayList<>();
 
@@ -62,7 +62,7 @@ final class Grouping {
             if (change.entity().kind() == Kind.TOPIC) {
                 topics.put(change.entity().name(), logged);
             } else if (change.entity().kind() == Kind.BROKER && oneBatch) {
-                brokers.put(number(change.entity().name()), logged);
+                brokers.putIfAbsent(change.entity().nodeId(), logged);
             }
         }
         Map<LoggedChange, List<LoggedChange>> effects = new IdentityHashMap<>();
@@ -99,16 +99,16 @@ final class Grouping {
             }
         } else if (change.entity().kind() == Kind.PARTITION) {
             return topics.get(change.entity().topic().name());
-        } else if (change.entity().kind() == Kind.CONFIG && change.action() != Action.CHANGED
-            && change.entity().name().startsWith(TOPIC)) {
-            return topics.get(change.entity().name().substring(TOPIC.length()));
+        } else if (change.entity().kind() == Kind.CONFIG && change.action() != Action.CHANGED) {
+            return change.entity().resource().filter(ConfigResource::isTopic).map(topic -> topics.get(topic.name())).orElse(null);
         }
         return null;
     }
 
     /** Whether a broker began or ceased to lead a partition, or joined or left its in-sync replicas. */
     private static boolean concerns(Change change, int broker) {
-        return differs(change.of(Partitions.LEADER), broker) || differs(change.of(Partitions.ISR), broker);
+        return differs(change.of(Partitions.LEADER), broker) || differs(change.of(Partitions.ISR), broker)
+            || PartitionChange.of(change).drops(broker);
     }
 
     private static boolean differs(Difference difference, int broker) {
@@ -117,9 +117,5 @@ final class Grouping {
 
     private static boolean has(Value value, int broker) {
         return value instanceof Value.Ids ids && ids.has(broker);
-    }
-
-    private static int number(String name) {
-        return (int) Long.parseLong(name);
     }
 }

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.HeldOffsets;
 
@@ -34,12 +35,16 @@ public record KnownMoment(long highWatermark, OptionalLong time, Optional<String
         List<CheckpointFacts> checkpoints = main.copies().stream().flatMap(name -> cluster.copy(name).stream())
             .flatMap(copy -> copy.checkpoints().stream()).filter(CheckpointFacts::usable).toList();
         long log = held.isEmpty() || asked <= held.startOffset() ? 0 : Math.min(asked, held.endBelow(asked - 1));
+        if (!held.isEmpty() && asked == held.startOffset() && time.stream().allMatch(t -> t + 1000 >= new LogClock(cluster, main)
+            .start().orElse(0))) {
+            log = asked;
+        }
         long before = checkpoints.stream().filter(facts -> facts.timestamp() <= time.orElse(Long.MAX_VALUE))
             .mapToLong(facts -> facts.id().endOffset()).filter(end -> end <= asked).reduce(log, Math::max);
         if (before == asked) {
             return new KnownMoment(asked, time, Optional.empty());
         }
-        long known = before > 0 ? before
+        long known = before > 0 ? before : !held.isEmpty() && !checkpoints.isEmpty() ? held.startOffset()
             : checkpoints.stream().mapToLong(facts -> facts.id().endOffset()).filter(end -> end > 0).min().orElse(asked);
         String moment = time.isPresent()
             ? OutageText.time(time.getAsLong()) + " is not known, because no copy holds the records of that time"

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -11,6 +13,7 @@ import kraftaudit.replay.LogClock;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Kind;
 
 /** Parts of the log that are in no copy: what changed there is known only from checkpoints, or not at all. */
 public final class MissingLog {
@@ -30,8 +33,11 @@ public final class MissingLog {
             if (main.held().isEmpty()) {
                 sentences.add("No copy holds a record of the log; this is what checkpoints say.");
             } else if (from < start) {
-                sentences.add("The log begins at offset " + start + "; " + (firstCheckpoint(cluster, main, to)
-                    ? "what was set before it is known from a checkpoint, but not when." : "what was set before it is unknown."));
+                sentences.add("The log begins at offset " + start + "; "
+                    + (firstCheckpoint(cluster, main, main.held().gaps().stream().mapToLong(EpochRange::baseOffset).min()
+                    .orElse(main.held().endOffset()))
+                    ? "what was set before it is known from a checkpoint, unless it changed before that checkpoint."
+                    : "what was set before it is unknown."));
             }
             List<EpochRange> gaps = main.held().gaps().stream().filter(gap -> gap.baseOffset() < to && gap.endOffset() > from)
                 .toList();
@@ -47,9 +53,16 @@ public final class MissingLog {
 
     /** A sentence about a state that a gap in the log makes uncertain; empty if nothing does. */
     public static Optional<String> doubted(ClusterState state) {
-        return state.doubtedBelow() == 0 ? Optional.empty()
+        return state.doubtedBelow() == 0 ? unnamed(state)
             : Optional.of("No checkpoint shows the state after that, so what was set before offset " + state.doubtedBelow()
             + " may have changed since, and more may exist than is shown.");
+    }
+
+    private static Optional<String> unnamed(ClusterState state) {
+        List<String> things = Stream.of(Kind.TOPIC, Kind.ACL).filter(kind -> state.unnamed(kind) > 0)
+            .map(kind -> English.count(state.unnamed(kind), kind == Kind.ACL ? "ACL" : "topic")).toList();
+        return things.isEmpty() ? Optional.empty() : Optional.of("The lists are incomplete: of " + English.and(things)
+            + " no copy has more than the id.");
     }
 
     /** A sentence about a cluster that split, followed by what is shown of it; empty for every other cluster. */

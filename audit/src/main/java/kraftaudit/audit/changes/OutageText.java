@@ -11,6 +11,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.changes.Outage.Problem;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.state.Origin;
 
 /** Outages for people: partitions with one fate are one paragraph, below a sentence about the worst time. */
@@ -94,13 +95,6 @@ public final class OutageText implements Consumer<Outage> {
         return Times.second(timestamp);
     }
 
-    /** The time of day, where the date was told already. */
-    static String time(long timestamp, long told) {
-        String time = time(timestamp);
-        String day = time(told).substring(0, time(told).indexOf(' ') + 1);
-        return time.startsWith(day) ? time.substring(day.length()) : time;
-    }
-
     /**
      * What still has no leader, then the longest time without one that ended: "21 partitions have no leader at the end, the first
      * since 2026-12-17 09:12:18Z, if the last records were committed" and "earlier, 4 partitions had no leader between 09:08:14Z
@@ -109,11 +103,6 @@ public final class OutageText implements Consumer<Outage> {
      * @param end how the end is called
      */
     public static List<String> clauses(List<Spell> spells, String end) {
-        return clauses(spells, end, "");
-    }
-
-    /** @param why what ended with the log and explains why partitions have no leader; empty if nothing does */
-    static List<String> clauses(List<Spell> spells, String end, String why) {
         List<Spell> without = spells.stream().filter(spell -> spell.problem() == Problem.NO_LEADER).toList();
         Optional<Spell> lasting = without.stream().filter(spell -> spell.to().isEmpty()).findFirst();
         Optional<Spell> worst = without.stream().filter(spell -> spell.to().isPresent() || spell.longest() > 0)
@@ -123,12 +112,7 @@ public final class OutageText implements Consumer<Outage> {
             boolean one = spell.last() == 1;
             String since = time(spell.from().timestamp());
             String lack = English.count(spell.last(), "partition") + (one ? " has no leader " : " have no leader ") + end;
-            if (why.isEmpty()) {
-                clauses.add(lack + (one ? ", since " : ", the first since ") + since + condition(spell));
-            } else {
-                clauses.add(lack + condition(spell) + ": " + why);
-                clauses.add((one ? "it has" : "the first has") + " had none since " + since);
-            }
+            clauses.add(lack + (one ? ", since " : ", the first since ") + since + condition(spell));
         });
         worst.ifPresent(spell -> clauses.add(spell.to().isEmpty()
             ? "others were without one for up to " + Times.lasted(spell.longest()) : ended(spell, lasting, without)));
@@ -142,22 +126,25 @@ public final class OutageText implements Consumer<Outage> {
     }
 
     private static String ended(Spell spell, Optional<Spell> lasting, List<Spell> without) {
-        long others = without.stream().filter(other -> other != spell && other.to().isPresent()).count();
+        List<Spell> others = without.stream().filter(other -> other != spell && other.to().isPresent()).toList();
+        String more = others.isEmpty() ? "" : "; " + English.count(others.size(), "shorter outage")
+            + (others.size() == 1 ? " hit " : " hit up to ")
+            + English.count(others.stream().mapToInt(Spell::partitions).max().orElseThrow(), "partition")
+            + (others.size() == 1 ? "" : " each");
         boolean one = spell.partitions() == 1;
         long from = spell.from().timestamp();
         long to = spell.to().orElseThrow().timestamp();
-        String begun = lasting.map(told -> time(from, told.from().timestamp())).orElseGet(() -> time(from));
+        String begun = lasting.map(told -> TimeWords.second(from, told.from().timestamp())).orElseGet(() -> time(from));
         String longest = Times.lasted(spell.longest());
         if (to == from) {
             // Only a checkpoint shows it, and the records around that are missing.
             return (lasting.isPresent() ? "earlier, " : "") + English.count(spell.partitions(), "partition")
                 + " had no leader at " + begun
-                + (others == 0 ? "" : others == 1 ? ", and once more" : ", and " + others + " more times");
+                + more;
         }
         return (lasting.isPresent() ? "earlier, " : "") + English.count(spell.partitions(), "partition") + " had no leader "
             + (to - from == spell.longest() ? "for " + (one ? "" : "up to ") + longest + " from " + begun + (one ? "" : " on")
-            : "between " + begun + " and " + time(to, from) + ", each for up to " + longest)
-            + (others == 0 ? "" : others == 1 ? ", and once more for a shorter time" : ", and " + others
-            + " more times, shorter ones");
+            : "between " + begun + " and " + TimeWords.second(to, from) + ", each for up to " + longest)
+            + more;
     }
 }

@@ -13,6 +13,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
 
 /**
  * One value of the state: a row of {@code state} in CSV, a line in JSON.
@@ -26,9 +27,9 @@ public record StateRow(int schemaVersion, String clusterId, String kind, String 
     public static final List<String> HEADER =
         List.of("cluster_id", "kind", "name", "attribute", "value", "offset", "epoch", "timestamp", "status");
 
-    /** A row for each attribute. */
+    /** A row for each attribute. A value that the capture does not show is {@code unknown} and UNPROVEN. */
     public static Stream<StateRow> of(CaptureHistory cluster, Entity entity) {
-        return IntStream.range(0, entity.size()).filter(i -> entity.value(i).isGiven()).mapToObj(i -> {
+        return IntStream.range(0, entity.size()).filter(i -> entity.value(i) != Value.NONE).mapToObj(i -> {
             Origin origin = entity.origin(i);
             boolean exact = !origin.checkpoint();
             return new StateRow(Documents.SCHEMA_VERSION, String.join(";", cluster.clusterIds()), entity.kind().toString(),
@@ -36,7 +37,7 @@ public record StateRow(int schemaVersion, String clusterId, String kind, String 
                 exact ? OptionalLong.of(origin.offset()) : OptionalLong.empty(),
                 exact ? OptionalInt.of(origin.epoch()) : OptionalInt.empty(),
                 exact ? Times.iso(origin.timestamp()) : Optional.empty(), exact ? cluster.status(origin.offset(), origin.epoch())
-                : Status.PROVEN);
+                : entity.value(i).isGiven() ? Status.PROVEN : Status.UNPROVEN);
         });
     }
 

@@ -11,12 +11,15 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.words.ChangeSentences;
+import kraftaudit.audit.words.PartitionSentences;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
 
 /**
  * The state as text, a table for each kind. Each setting has a row of its own; other entities have one row, with the record that
@@ -100,10 +103,11 @@ public final class StateText {
     }
 
     private List<List<String>> rows(Entity entity) {
-        int[] given = IntStream.range(0, entity.size()).filter(i -> entity.value(i).isGiven()).toArray();
+        int[] given = IntStream.range(0, entity.size()).filter(i -> entity.value(i) != Value.NONE).toArray();
         if (given.length == 0) {
-            // A topic whose own record is missing: its partitions are listed, and nothing is known of the topic itself.
-            return List.of();
+            // Only later records show it.
+            return entity.kind().hasLooseAttributes() ? List.of() : List.of(List.of("", "", entity.name(),
+                entity.isNamed() ? "unknown, and it may not exist yet" : "only this id is known"));
         }
         if (details || entity.kind().hasLooseAttributes()) {
             return IntStream.of(given).mapToObj(i -> row(entity, entity.origin(i), entity.attribute(i) + " = " + entity.value(i)))
@@ -114,11 +118,11 @@ public final class StateText {
             return List.of(row(entity, last, English.count(entity.partitionCount(), "partition")));
         }
         if (entity.kind() == Kind.PARTITION) {
-            return List.of(row(entity, last, PartitionWords.state(entity)));
+            return List.of(row(entity, last, PartitionSentences.state(entity)));
         }
         return List.of(row(entity, last, String.join("; ",
             IntStream.of(given).filter(i -> !LEFT_OUT.contains(entity.attribute(i)))
-            .mapToObj(i -> entity.attribute(i) + " " + ChangeWords.shown(entity.attribute(i), entity.value(i))).toList())));
+            .mapToObj(i -> entity.attribute(i) + " " + ChangeSentences.shown(entity.attribute(i), entity.value(i))).toList())));
     }
 
     private List<String> row(Entity entity, Origin origin, String value) {

@@ -6,10 +6,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.state.Change;
-import kraftaudit.replay.state.StateFold;
 
 /** Whole tables for files that are kept with a case, written while the log is read. */
 public final class Tables {
@@ -20,12 +17,8 @@ public final class Tables {
     public static void state(CaptureInput capture, boolean csvRaw, Consumer<String> out) throws IOException {
         Rows rows = Rows.csv(out, csvRaw, StateRow.HEADER);
         for (CaptureHistory cluster : capture.clusters()) {
-            for (Branch main : cluster.main().stream().toList()) {
-                try (StateFold fold = new StateFold(cluster, main, capture.schemas(), capture.profile())) {
-                    fold.advance(Long.MAX_VALUE, Change.Listener.NONE);
-                    fold.state().entities().forEach(entity -> rows.addAll(StateRow.of(cluster, entity)));
-                }
-            }
+            capture.analysis(cluster).orThrow().end()
+                .ifPresent(end -> end.entities().forEach(entity -> rows.addAll(StateRow.of(cluster, entity))));
         }
         rows.flush();
     }

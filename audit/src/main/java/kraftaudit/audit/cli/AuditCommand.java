@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kraftaudit.audit.files.Manifest;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -22,6 +20,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.CompliancePackage;
+import kraftaudit.audit.files.Manifest;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.RunFacts;
 import kraftaudit.audit.report.AnswersText;
@@ -34,6 +33,7 @@ import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Sarif;
 import kraftaudit.audit.report.Style;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -137,7 +137,8 @@ final class AuditCommand extends CaptureCommand {
         return List.of(
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",
             "--output DIR: report.txt, report.html, outcomes.csv (the CSV), findings.csv (only the findings, with a column "
-                + "locator), voters.csv, timeline.csv, report.json, report.sarif, timeline.svg, manifest.json, manifest.sha256; "
+                + "locator), incidents.csv, "
+                + "voters.csv, timeline.csv, report.json, report.sarif, timeline.svg, manifest.json, manifest.sha256; "
                 + "with --with-state state.csv, with --with-changes changes.csv and changes.txt. Everything but the manifest is "
                 + "the same for the same input and version. With --each: captures/NAME/ holds such a package for each capture; "
                 + "summary.txt, summary.csv, summary.json, outcomes.csv and findings.csv cover all of them, with a column "

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.ChangeRow;
 import kraftaudit.audit.changes.ChangesText;
 import kraftaudit.audit.changes.ClusterChanges;
+import kraftaudit.audit.changes.FoldedChanges;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.changes.OutageRow;
 import kraftaudit.audit.changes.OutageText;
@@ -17,6 +19,7 @@ import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Kind;
 import picocli.CommandLine.Command;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(addMethodSubcommands = false, name = "changes", header = "what changed in the cluster, with the value before and after",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit changes [options] PATH...",
     description = {"", "Every change of topics, partitions, settings, ACLs, quotas, users, nodes and features, with the",
-        "value before and after. Changes with the same cause share one line; --details lists each of them.",
+        "value before and after. Routine, and changes with one cause, share a line; --details lists each.",
         "The log does not record who made a change. JSON is one document a line.", ""},
     footer = {"", "Examples:", "  kraft-audit changes --since 02:10 --until 02:25 /captures/incident-42",
         "  kraft-audit changes --kind config --name orders node1", "  kraft-audit changes --net --since -1d node1"})
@@ -79,13 +82,16 @@ final class ChangesCommand extends CaptureCommand {
             ? Rows.csv(out::print, output().csvRaw(), outages ? OutageRow.HEADER : ChangeRow.HEADER) : Rows.json(out::print);
         for (CaptureHistory cluster : capture.clusters()) {
             Period part = period.of(cluster);
-            ClusterChanges changes = new ClusterChanges(capture, cluster, wanted.wanted(), part.from(), part.to());
+            ClusterChanges changes = new ClusterChanges(capture, cluster, wanted.wanted(), part);
             List<String> missing = Stream.of(
                 MissingLog.split(cluster, "changes of both are here, and each names its copies.").stream(),
                 MissingLog.outside(cluster, part.timeFrom(), part.timeTo()).stream(),
-                MissingLog.sentences(cluster, part.from(), part.to()).stream()).flatMap(some -> some).toList();
+                MissingLog.sentences(cluster, part.from(), part.to()).stream(),
+                outages ? CoverageWords.ofHealth(capture.analysis(cluster).coverage().within(part.from(), part.to()),
+                    capture.analysis(cluster).health().assumedMinIsr()).stream() : Stream.<String>empty()).flatMap(some -> some)
+                    .toList();
             if (format.format() == FormatOption.Format.TEXT) {
-                text(changes, out, Words.cluster(cluster) + ", " + part.text() + part.times(), missing);
+                text(changes, out, capture.analysis(cluster), part, missing);
             } else {
                 tellOfMissing(missing);
                 rows(cluster, changes, rows);
@@ -105,7 +111,11 @@ final class ChangesCommand extends CaptureCommand {
         }
     }
 
-    private void text(ClusterChanges changes, PrintWriter out, String head, List<String> missing) throws IOException {
+    private void text(ClusterChanges changes, PrintWriter out, Analysis analysis, Period part, List<String> missing)
+        throws IOException {
+        long start = analysis.cluster().main().map(main -> main.held().startOffset()).orElse(0L);
+        String head = Words.cluster(analysis.cluster()) + ", " + Period.ofOffsets(Math.max(start, part.from()), part.to()).text()
+            + part.times();
         Page page = new Page(output().style()).line(0, 2, head);
         missing.forEach(sentence -> page.line(0, 2, sentence));
         if (outages) {
@@ -126,8 +136,12 @@ final class ChangesCommand extends CaptureCommand {
         ChangesText text = new ChangesText(out::print, output().style(), details);
         if (net) {
             text.net(changes.net());
-        } else {
+        } else if (details || !wanted.wanted().isAll()) {
             changes.groups(text);
+        } else {
+            FoldedChanges folded = new FoldedChanges(text, analysis, part);
+            changes.groups(folded);
+            folded.finish().ifPresent(sentence -> out.print(new Page(output().style()).line(0, 2, sentence)));
         }
         if (text.groups() == 0) {
             out.print(new Page(output().style())

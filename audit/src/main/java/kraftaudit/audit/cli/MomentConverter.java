@@ -1,7 +1,7 @@
 package kraftaudit.audit.cli;
 
 import kraftaudit.audit.answers.Moment;
-import kraftaudit.audit.answers.Zone;
+import kraftaudit.audit.words.Zone;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import kraftaudit.audit.answers.When;
-import kraftaudit.audit.answers.Zone;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.words.Zone;
 
 /** Formats times like {@link Times#iso} but creates no object for each: neighbouring batches are mostly from the same day. */
 final class IsoTime {

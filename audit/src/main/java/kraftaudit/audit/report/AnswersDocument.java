@@ -7,13 +7,49 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
+import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.Coverage;
 
 /** The answers in JSON, short enough for people to read the output of {@code jq '.answers'}. */
 public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
     /** One cluster; every {@code reason} is the text beside the answer on the first screen. */
     public record ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
-                                  LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided) {
+                                  LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided,
+                                  CoverageAnswer coverage,
+        List<String> incidents, Optional<String> routine) {
+        /** For a cluster whose history was not examined. */
+        public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
+            LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided) {
+            this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided,
+                CoverageAnswer.of(Coverage.none(Coverage.Reason.NO_LOG)), List.of(), Optional.empty());
+        }
+    }
+
+    /**
+     * How much of the cluster's history was examined.
+     *
+     * @param from the time of the first record; null if there is none
+     */
+    public record CoverageAnswer(Coverage.Extent extent, Optional<String> from, Optional<String> until,
+        List<HoleAnswer> notExamined) {
+        /** The JSON form of a coverage. */
+        public static CoverageAnswer of(Coverage coverage) {
+            return new CoverageAnswer(coverage.extent(), coverage.from().flatMap(at -> Times.iso(at.timestamp())),
+                coverage.until().flatMap(at -> Times.iso(at.timestamp())), coverage.holes().stream().map(hole ->
+                new HoleAnswer(hole.reason(), hole.from(),
+                    hole.to() == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(hole.to()), hole.count(),
+                    CoverageWords.holes(List.of(hole)))).toList());
+        }
+    }
+
+    /**
+     * Something that could not be examined.
+     *
+     * @param endOffset exclusive; null if it is about the whole log
+     */
+    public record HoleAnswer(Coverage.Reason reason, long fromOffset, OptionalLong endOffset, long count, String what) {
     }
 
     /** @param ids node ids; null if unknown */
@@ -54,6 +90,8 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
             new CopyAnswer(cluster.recoverFrom().copy(), cluster.recoverFrom().reason()),
             new LeadersAnswer(cluster.partitionLeaders().state(), cluster.partitionLeaders().reason()),
             new Kip1262Answer(cluster.kip1262().state(), cluster.kip1262().obstacles(), cluster.kip1262().reason()),
-            new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()));
+            new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()),
+            CoverageAnswer.of(cluster.overview().coverage()),
+            cluster.overview().incidents().stream().map(IncidentWords::headline).toList(), cluster.overview().routine());
     }
 }

@@ -8,16 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answer;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Incident;
 
 /** The first screen: a headline, the answers, one line for each finding, and the voters over time. */
 public final class AnswersText {
@@ -31,7 +36,9 @@ public final class AnswersText {
     private static final List<String> URGENT_NOTES = List.of("V10", "V23");
     static final String COPIES = "In these commands " + NextCommand.COPIES
         + " stands for the folder or archive that was audited.";
-    static final String OUTAGE = "Which partitions had no leader, and what ended it:";
+    /** How many incidents are listed. */
+    private static final int INCIDENTS = 4;
+    static final NextCommand MORE = new NextCommand("incidents", "--details");
 
     private AnswersText() {
     }
@@ -39,8 +46,12 @@ public final class AnswersText {
     /** @param paths the audited PATHs, quoted for a shell */
     public static String render(Answers answers, String paths, Style style) {
         Page page = new Page(style);
-        render(page, answers);
+        render(page, answers, true);
         boolean advised = advice(page, answers, paths);
+        if (hadIncident(answers)) {
+            next(page, paths);
+            return page.toString();
+        }
         page.blank().line(0, 2, "--details shows proofs, rules and files. "
             + findings(answers).map(FindingLine::ruleId).findFirst()
             .filter(id -> !advised).map(id -> "What " + id + " means and what to do: " + NextCommand.tool(paths)
@@ -78,14 +89,23 @@ public final class AnswersText {
             .flatMap(rule -> rule.explainedBy().stream()).noneMatch(rules::containsKey)).limit(ADVISED).toList();
     }
 
-    static boolean hadOutage(Answers answers) {
-        return answers.clusters().stream().anyMatch(cluster -> cluster.partitionLeaders().isMissing());
+    static boolean hadIncident(Answers answers) {
+        return answers.clusters().stream().anyMatch(cluster -> !cluster.overview().incidents().isEmpty());
+    }
+
+    /** Findings that are not incidents, which have a list of their own. */
+    static List<FindingLine> besideIncidents(List<FindingLine> findings) {
+        return findings.stream().filter(finding -> !isIncident(finding)).toList();
+    }
+
+    static boolean isIncident(FindingLine finding) {
+        return Rules.find(finding.ruleId()).filter(rule -> rule.family() == Family.H).isPresent();
     }
 
     /** What to do about the most severe findings, with commands to paste. */
     private static boolean advice(Page page, Answers answers, String paths) {
         List<FindingLine> urgent = urgent(answers);
-        if (urgent.isEmpty() && !hadOutage(answers)) {
+        if (urgent.isEmpty()) {
             return false;
         }
         page.heading("What to do");
@@ -97,27 +117,28 @@ public final class AnswersText {
             for (int i = 0; i < steps.size(); i++) {
                 page.line(i == 0 ? 2 : 7, 7, (i == 0 ? finding.ruleId() + "  " : "") + steps.get(i));
             }
-            page.command(7, finding.next().line(paths));
+            if (!isIncident(finding)) {
+                page.command(7, finding.next().line(paths));
+            }
         });
-        if (hadOutage(answers)) {
-            outage(page, paths);
-        }
         return true;
     }
 
-    /** The command that shows more about partitions without a leader. */
-    static void outage(Page page, String paths) {
-        page.line(2, 7, OUTAGE);
-        page.command(7, NextCommand.OUTAGES.line(paths));
+    /** The command that shows more about the incidents. */
+    static void next(Page page, String paths) {
+        page.blank().command(0, "Next: " + MORE.line(paths));
     }
 
-    static void render(Page page, Answers answers) {
+    /** @param brief whether to leave out what is the same for nearly every cluster */
+    static void render(Page page, Answers answers, boolean brief) {
         headline(page, answers);
         for (int i = 0; i < answers.clusters().size(); i++) {
             ClusterAnswers cluster = answers.clusters().get(i);
             page.heading(heading(answers, i));
-            answers(page, cluster);
-            findings(page, "Findings", cluster.findings());
+            page.line(2, 4, "Examined " + cluster.overview().examined());
+            page.table(2, rows(brief ? cluster.overview().brief() : cluster.all()));
+            incidents(page, cluster.overview(), brief ? INCIDENTS : Integer.MAX_VALUE);
+            findings(page, "Findings", besideIncidents(cluster.findings()));
             voters(page, cluster);
         }
         findings(page, "Findings about the capture", answers.shared());
@@ -137,16 +158,30 @@ public final class AnswersText {
 
     /** A row for each question. */
     static void answers(Page page, ClusterAnswers cluster) {
-        page.table(2, rows(cluster));
+        page.table(2, rows(cluster.all()));
     }
 
-    static List<List<String>> rows(ClusterAnswers cluster) {
-        return cluster.all().stream().map(answer -> List.of(answer.question(), answer.answer(), answer.reason())).toList();
+    static List<List<String>> rows(List<Answer> answers) {
+        return answers.stream().map(answer -> List.of(answer.question(), answer.answer(), answer.reason())).toList();
     }
 
     /** A single answer, for commands that answer only this question. */
     public static void answer(Page page, Answer answer) {
         page.line(0, 2, answer.question() + ": " + answer.answer() + " (" + answer.reason() + ")");
+    }
+
+    private static void incidents(Page page, Overview overview, int most) {
+        List<Incident> incidents = overview.incidents();
+        if (!incidents.isEmpty()) {
+            page.heading("Incidents" + (incidents.size() > most ? ", the worst " + most + " of " + incidents.size() : ""));
+        }
+        for (int i = 0; i < Math.min(most, incidents.size()); i++) {
+            Incident incident = incidents.get(i);
+            page.line(2, 5, (i + 1) + "  " + TimeWords.second(incident.from().timestamp()) + "  "
+                + IncidentWords.duration(incident) + "  " + IncidentWords.summary(incident));
+            IncidentWords.before(incident, i == 0 ? 1 : 0).forEach(change -> page.line(5, 7, change));
+        }
+        overview.routine().ifPresent(routine -> (incidents.isEmpty() ? page.blank() : page).line(0, 2, "Routine: " + routine));
     }
 
     // ---- findings ----

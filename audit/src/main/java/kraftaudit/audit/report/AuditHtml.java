@@ -15,6 +15,7 @@ import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.ClusterAnswers;
@@ -79,7 +80,9 @@ public final class AuditHtml {
         page.text(answers.tone().map(AuditHtml::sign).orElse("✓") + " " + answers.headline());
         page.close("p");
         page.close("header");
-        answers.clusters().forEach(this::answers);
+        for (int i = 0; i < answers.clusters().size(); i++) {
+            answers(answers.clusters().get(i), report.clusters().get(i).analysis());
+        }
         if (!answers.shared().isEmpty()) {
             brief("Findings about the capture", answers.shared());
         }
@@ -133,10 +136,12 @@ public final class AuditHtml {
 
     // ---- the first page ----
 
-    private void answers(ClusterAnswers cluster) {
+    private void answers(ClusterAnswers cluster, Analysis analysis) {
         page.element("h2", Words.cluster(cluster.clusterId()));
+        page.element("p", "Examined " + cluster.overview().examined() + ".");
+        IncidentsHtml.write(page, cluster.overview(), analysis);
         List<List<String>> rows = new ArrayList<>(List.of(List.of("question", "answer", "why")));
-        rows.addAll(AnswersText.rows(cluster));
+        rows.addAll(AnswersText.rows(cluster.all()));
         page.table(rows, List.of());
         if (cluster.findings().isEmpty()) {
             page.element("p", "No findings: nothing here breaks a rule.");
@@ -158,17 +163,12 @@ public final class AuditHtml {
 
     private void advice() {
         List<FindingLine> urgent = AnswersText.urgent(answers);
-        boolean outage = AnswersText.hadOutage(answers);
-        if (!urgent.isEmpty() || outage) {
+        if (!urgent.isEmpty()) {
             page.element("h3", "What to do");
             for (FindingLine finding : urgent) {
                 page.element("h4", finding.ruleId());
                 RulesReport.advice(finding.ruleId()).forEach(page::prose);
                 page.element("pre", finding.next().line(NextCommand.COPIES));
-            }
-            if (outage) {
-                page.prose(AnswersText.OUTAGE);
-                page.element("pre", NextCommand.OUTAGES.line(NextCommand.COPIES));
             }
             page.element("p", AnswersText.COPIES);
         }

@@ -38,9 +38,9 @@ public final class AuditText {
     public static String render(AuditReport report, String paths, Style style) {
         Page page = new Page(style);
         Answers answers = Answers.of(report);
-        AnswersText.render(page, answers);
-        if (AnswersText.hadOutage(answers)) {
-            AnswersText.outage(page.blank(), paths);
+        AnswersText.render(page, answers, false);
+        if (AnswersText.hadIncident(answers)) {
+            AnswersText.next(page, paths);
         }
         boolean alone = report.clusters().size() == 1;
         int number = 0;

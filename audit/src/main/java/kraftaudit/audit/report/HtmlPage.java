@@ -21,6 +21,7 @@ final class HtmlPage {
         article { border: 1px solid #777; border-left-width: 8px; padding: .5rem .8rem; margin: .6rem 0; }
         article.irregular { border-left-style: dashed; }
         article.note { border-left-style: dotted; }
+        article.lasts { border-color: #bc4c00; background: #fff9ec; }
         table { border-collapse: collapse; width: 100%; margin: .5rem 0; }
         th, td { text-align: left; vertical-align: top; padding: .2rem .5rem; border: 1px solid #bbb; overflow-wrap: break-word; }
         td:last-child { overflow-wrap: anywhere; }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.BrokerLanes;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
@@ -83,7 +84,7 @@ public final class TimelineText {
         Set<Look> used = EnumSet.noneOf(Look.class);
         page.raw(" ".repeat(NAMES) + " " + Strip.ruler(viewport));
         Group group = Group.FINDINGS;
-        for (Row row : Row.of(timeline)) {
+        for (Row row : BrokerLanes.foldedRows(timeline)) {
             if (row.group() == Group.RECORDS) {
                 continue;
             }

@@ -5,6 +5,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.words.TimeWords;
 
 /** Times as reports print them: {@code iso} in UTC for programs, all others in the zone of the run for people. */
 public final class Times {
@@ -41,22 +42,7 @@ public final class Times {
 
     /** How long something lasted, in its two largest units: {@code 850 ms}, {@code 12 s}, {@code 4 min 12 s}, {@code 3 d 2 h}. */
     public static String lasted(long ms) {
-        long seconds = (ms + 500) / 1000;
-        if (ms < 1000) {
-            return ms + " ms";
-        }
-        if (seconds < 60) {
-            return seconds + " s";
-        }
-        if (seconds < 3600) {
-            return both(seconds / 60, "min", seconds % 60, "s");
-        }
-        return seconds < 86_400 ? both(seconds / 3600, "h", seconds / 60 % 60, "min")
-            : both(seconds / 86_400, "d", seconds / 3600 % 24, "h");
-    }
-
-    private static String both(long large, String unit, long small, String smaller) {
-        return large + " " + unit + (small == 0 ? "" : " " + small + " " + smaller);
+        return TimeWords.lasted(ms);
     }
 
     /** As {@link #iso(long)}. */
@@ -71,7 +57,7 @@ public final class Times {
 
     /** Like {@link #iso(long)}, in the zone of the run: {@code 2023-11-14T23:13:20.000+01:00}. */
     public static Optional<String> local(long timestamp) {
-        ZoneOffset offset = When.offset(timestamp);
+        ZoneOffset offset = TimeWords.offset(timestamp);
         return timestamp < 0 || timestamp > When.LAST ? Optional.empty()
             : Optional.of(written(timestamp + 1000L * offset.getTotalSeconds(), offset.getId()));
     }
@@ -83,7 +69,7 @@ public final class Times {
 
     /** Such as {@code 2023-11-14 22:13:20Z}, or {@code unknown time}. */
     public static String second(long timestamp) {
-        return timestamp < 0 || timestamp > When.LAST ? "unknown time" : When.text(timestamp);
+        return TimeWords.second(timestamp);
     }
 
     /** Such as {@code 22:13:20Z}, or {@code unknown time}. */

@@ -16,15 +16,13 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.rules.CheckpointBorders.Border;
-import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 
 /** C09 to C12: compares checkpoints with the batches of the log and with each other. */
@@ -107,7 +105,7 @@ final class CheckpointPairRules {
     private static void zeroCheckpoints(CaptureInput input, Verdict verdict) {
         List<CheckpointFacts> zeros = input.clusters().stream().flatMap(c -> c.copies().stream())
             .flatMap(r -> r.bootstraps().stream())
-            .filter(b -> b.file().kind() == FileKind.ZERO_CHECKPOINT).toList();
+            .filter(b -> b.file().isZeroCheckpoint()).toList();
         if (zeros.size() > 1) {
             zeros.stream().filter(b -> !b.usable())
                 .forEach(b -> verdict.undecided(CheckpointRules.unread("voters and levels", b)));
@@ -134,7 +132,7 @@ final class CheckpointPairRules {
     private static List<Zero> zeros(CaptureHistory cluster) {
         List<Zero> zeros = new ArrayList<>();
         for (CopyHistory copy : cluster.copies()) {
-            copy.bootstraps().stream().filter(b -> b.file().kind() == FileKind.ZERO_CHECKPOINT && b.usable()
+            copy.bootstraps().stream().filter(b -> b.file().isZeroCheckpoint() && b.usable()
                 && b.voters().isPresent())
                 .forEach(b -> zeros.add(new Zero(copy, b)));
         }

@@ -16,7 +16,6 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.reader.batch.Damage;
@@ -28,8 +27,8 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
@@ -356,7 +355,7 @@ final class CheckpointRules {
             List<CheckpointFacts> leveled = copy.bootstraps().stream()
                 .filter(b -> b.features().containsKey(LogState.METADATA_VERSION)).toList();
             verdict.examined(leveled.size());
-            Optional<CheckpointFacts> zero = leveled.stream().filter(b -> b.file().kind() == FileKind.ZERO_CHECKPOINT)
+            Optional<CheckpointFacts> zero = leveled.stream().filter(b -> b.file().isZeroCheckpoint())
                 .findFirst();
             Optional<CheckpointFacts> file = leveled.stream().filter(b -> b.file().kind() == FileKind.BOOTSTRAP_CHECKPOINT)
                 .findFirst();

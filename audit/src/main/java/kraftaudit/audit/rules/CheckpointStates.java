@@ -71,7 +71,7 @@ final class CheckpointStates {
             : "the log is right, and " + copy + " still had this wrong state when it wrote its last checkpoint, so a restart "
             + "does not help";
         // The first screen stops at the semicolon, and its advice needs the name of this file.
-        String instead = dropped ? "" : ": stop it and replace its checkpoints with " + right
+        String instead = dropped ? "" : ": stop it, move its checkpoints aside and copy in " + right
             .map(facts -> facts.id() + ".checkpoint of " + facts.copy()).orElse("those of a node that has the right state");
         verdict.broken(dropped ? Severity.NOTE : Severity.VIOLATION,
             Where.file(copy, checkpoint.file()).atOffset(last).inEpoch(checkpoint.id().epoch()), copy,

@@ -17,13 +17,11 @@ import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.rules.FormattedIds.Node;
 import kraftaudit.reader.DirectoryScan;
-import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
@@ -95,7 +93,7 @@ final class NodeRules {
         CaptureHistory cluster = input.cluster();
         verdict.examined(cluster.copies().size());
         for (CaptureHistory.OtherDirectory other : cluster.others()) {
-            boolean formatted = other.scan().bootstraps().stream().anyMatch(b -> b.file().kind() == FileKind.ZERO_CHECKPOINT);
+            boolean formatted = other.scan().bootstraps().stream().anyMatch(b -> b.file().isZeroCheckpoint());
             Optional<CopyHistory> real = cluster.copies().stream().filter(r -> r.id().nodeId().isPresent()
                 && r.id().nodeId().equals(other.id().nodeId())).findFirst();
             if (formatted && real.isPresent()) {

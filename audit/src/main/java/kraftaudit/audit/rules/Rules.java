@@ -11,16 +11,17 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Rule;
+import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Unread;
-import kraftaudit.audit.changes.LeaderlessTimes;
 
 /** All rules, by family in the order of {@link kraftaudit.audit.Family}, then by number. */
 public final class Rules {
     /** All rules, in the order of reports. */
     public static final List<Rule> ALL = Stream.of(FileRules.ROWS, OffsetRules.ROWS, EpochRules.ROWS, VoterRules.ROWS,
         VersionRules.ROWS, LevelRules.ROWS, BrokerRules.ROWS, ClusterIdRules.ROWS, CheckpointRules.ROWS, CheckpointPairRules.ROWS,
-        IdentityRules.ROWS, NodeRules.ROWS, TransactionRules.ROWS, BranchRules.ROWS, CopyRules.ROWS).flatMap(List::stream)
+        IdentityRules.ROWS, NodeRules.ROWS, TransactionRules.ROWS, BranchRules.ROWS, CopyRules.ROWS, HealthRules.ROWS)
+        .flatMap(List::stream)
         .toList();
 
     private static final Map<String, Integer> PLACES = places();
@@ -32,7 +33,7 @@ public final class Rules {
     public static AuditReport check(CaptureInput capture) {
         AuditReport report = Audit.audit(ALL, capture);
         List<ClusterReport> clusters = report.clusters().stream().map(cluster -> new ClusterReport(cluster.cluster(),
-            cluster.outcomes(), cluster.findings(), LeaderlessTimes.of(capture, cluster.cluster()), cluster.analysis())).toList();
+            cluster.outcomes(), cluster.findings(), PartitionLeaders.of(cluster.analysis()), cluster.analysis())).toList();
         return new AuditReport(report.capture(), report.profile(), clusters, report.shared(), report.files(), report.findings());
     }
 

@@ -16,24 +16,26 @@ import kraftaudit.replay.Status;
  * @param label         a few words, without a full stop
  * @param locator       where the capture shows it
  * @param share         the part of the row's height that it takes; 1 for all of it
+ * @param planned       whether it is part of routine
  */
 public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
-                   String label, Locator locator, double share) {
+                   String label, Locator locator, double share, boolean planned) {
     public Item {
         if (offsetFrom < -1 || offsetTo < offsetFrom) {
             throw new IllegalArgumentException("item from " + offsetFrom + " to " + offsetTo);
         }
     }
 
+    /** An item that is not routine. */
+    public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
+        String label, Locator locator, double share) {
+        this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, false);
+    }
+
     /** An item that takes the full height of its row. */
     public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
         String label, Locator locator) {
         this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, 1);
-    }
-
-    /** The same item, but taking only part of the height. */
-    Item high(double part) {
-        return new Item(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, part);
     }
 
     /** Whether it has a place on the axis. */
@@ -51,7 +53,7 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
             case VIOLATION -> 7;
             case LOST, LOST_REMOVAL, DAMAGE -> 6;
             case IRREGULAR, DEAD_BRANCH, GAP, UNCLEAN_LEADER -> 5;
-            case UNKNOWN, LEADERLESS, FENCED -> 4;
+            case UNKNOWN, LEADERLESS, FENCED -> planned ? 3 : 4;
             case PENDING, PENDING_REMOVAL, UNPROVEN, UNDER_MIN_ISR -> 3;
             case NOTE -> status.isPresent() ? 5 : 2;
             default -> status.filter(s -> s == Status.LOST).isPresent() ? 6 : 1;

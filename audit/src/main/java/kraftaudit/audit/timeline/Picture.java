@@ -216,7 +216,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             double high = Math.max(Math.min(3, bar), most * item.share());
             switch (look.form()) {
                 case BAR, DASHED -> {
-                    if (item.label().equals(ClusterLanes.STARTING) && x2 - x1 < BRIEF) {
+                    if (item.kind() == Kind.STARTING_OR_STOPPING && x2 - x1 < BRIEF) {
                         // Where the line of the broker begins.
                         pen.shape(x2 - 2, top, 2, bar, Look.RECORD, item, count);
                         break;

@@ -13,25 +13,24 @@ import java.util.List;
 public record Planned(boolean stopped, long from, long outage) {
     /** @param end exclusive end of the main branch */
     public static Planned of(Timeline timeline, long end) {
-        List<Lane> cluster = timeline.lanes().stream().filter(lane -> lane.group() == Group.CLUSTER && !lane.items().isEmpty())
-            .toList();
-        boolean stopped = cluster.stream().filter(lane -> lane.name().startsWith("broker "))
-            .map(lane -> lane.items().get(lane.items().size() - 1)).filter(last -> last.offsetTo() >= end)
-            .allMatch(last -> last.label().startsWith("shut"));
         long from = end;
-        for (Lane lane : cluster) {
-            for (int i = lane.items().size() - 1; i >= 0 && lane.items().get(i).kind() == Kind.LEADERLESS
-                && lane.items().get(i).offsetTo() >= from; i--) {
-                from = lane.items().get(i).offsetFrom();
+        boolean stopped = true;
+        for (Lane lane : timeline.lanes()) {
+            List<Item> items = lane.group() == Group.CLUSTER ? lane.items() : List.of();
+            for (int i = items.size() - 1; i >= 0 && items.get(i).kind() == Kind.LEADERLESS
+                && items.get(i).offsetTo() >= from; i--) {
+                from = items.get(i).offsetFrom();
+            }
+            if (BrokerLanes.isOne(lane) && items.get(items.size() - 1).offsetTo() >= end) {
+                stopped &= items.get(items.size() - 1).planned();
             }
         }
         return new Planned(stopped, stopped ? from : Long.MAX_VALUE, stopped || from == end ? Long.MAX_VALUE : end);
     }
 
-    /** Whether an item is a broker that was shut down, or partitions that had no leader because all brokers were. */
+    /** Whether an item is a broker that was down, or partitions that had no leader, as part of routine. */
     public boolean test(Item item) {
-        return item.kind() == Kind.FENCED && !item.label().equals(Kind.FENCED.words()) && item.offsetTo() < outage
-            || item.kind() == Kind.LEADERLESS && item.offsetFrom() >= from;
+        return item.planned() && (item.kind() == Kind.FENCED || item.kind() == Kind.LEADERLESS);
     }
 
     /** The look of an item: pale if somebody wanted it. */

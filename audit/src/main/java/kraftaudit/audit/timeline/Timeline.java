@@ -153,7 +153,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
 
     /** Upper end of an axis, above its lower end. */
     public double end(Axis axis) {
-        return axis == Axis.OFFSET ? offsetTo : Math.max(timeTo, timeFrom + 1);
+        return axis == Axis.OFFSET ? Math.max(offsetTo, Math.nextUp((double) offsetFrom)) : Math.max(timeTo, timeFrom + 1);
     }
 
     /** Whether any record has a time. Without one, the time axis means nothing. */

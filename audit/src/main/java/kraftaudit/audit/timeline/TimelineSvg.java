@@ -38,7 +38,8 @@ public final class TimelineSvg {
         // A part of the log says nothing about what lasts when the log ends.
         Ending ending = end > timeline.offsetTo() ? Ending.NONE : Ending.of(timeline, end);
         double plot = Math.max(LEAST_PLOT, width - GUTTER - ending.width() - MARGIN);
-        return new Picture(timeline, Layout.of(Row.of(timeline), new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())),
+        return new Picture(timeline, Layout.of(BrokerLanes.foldedRows(timeline), new Layout.Choice(List.of(), List.of(), Set.of(),
+            Set.of())),
             Viewport.all(timeline, timeline.hasTimes() ? axis : Axis.OFFSET, plot), GUTTER, ending, Planned.of(timeline, end));
     }
 

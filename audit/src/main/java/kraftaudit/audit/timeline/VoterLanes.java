@@ -12,13 +12,13 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.copy.CopyId;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.VoterSet;
 
 /** The voter sets on every branch, and a lane for every voter and observer. */
 final class VoterLanes {
@@ -74,7 +74,8 @@ final class VoterLanes {
         List<VoterSpan> spans = branch.spans();
         for (int i = 0; i < spans.size(); i++) {
             VoterSpan span = spans.get(i);
-            if (to(span) > from(span)) {
+            // The axis begins where the log begins.
+            if (to(span) > from(span) && (span.voters().isPresent() || to(span) >= branch.held().startOffset())) {
                 String label = span.voters().isEmpty() ? "unknown: " + span.why() : set(span.voters().get())
                     + (span.source() == VoterSource.STATIC ? " by configuration" : fromZeroCheckpoint(span)
                     ? " by the zero checkpoint" : "");
@@ -100,12 +101,17 @@ final class VoterLanes {
     private Item item(Branch branch, int index, Kind kind, String label) {
         VoterSpan span = branch.spans().get(index);
         // The timestamp in a zero checkpoint is that of the format command, which has no place in the log.
-        long begun = fromZeroCheckpoint(span) ? -1 : span.record().map(Cause::timestamp).orElse(-1L);
-        long ended = index + 1 < branch.spans().size() ? branch.spans().get(index + 1).record().map(Cause::timestamp).orElse(-1L)
+        long begun = fromZeroCheckpoint(span) ? -1 : begun(span);
+        long ended = index + 1 < branch.spans().size() ? begun(branch.spans().get(index + 1))
             : clocks.end(branch);
         Locator locator = span.record().map(Places::locator)
             .orElse(Locator.offset(span.copies().isEmpty() ? "" : span.copies().get(0), from(span)));
         return new Item(kind, from(span), Math.max(to(span), from(span)), begun, ended, span.status(), label, locator);
+    }
+
+    /** A checkpoint can show the voters for days before its own time. */
+    private static long begun(VoterSpan span) {
+        return span.record().filter(cause -> cause.offset() <= from(span)).map(Cause::timestamp).orElse(-1L);
     }
 
     // ---- one lane a voter ----

@@ -2,7 +2,7 @@ package kraftaudit.audit.typed;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import kraftaudit.audit.answers.Zone;
+import kraftaudit.audit.words.Zone;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.Outage;
 import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Style;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Samples;
@@ -54,19 +54,18 @@ class AnswersTest {
         assertTrue(text.lines().allMatch(line -> line.length() <= 100), text);
     }
 
-    /** What lasts comes first. As {@code about.md} tells, one broker was killed at the end, and the others were shut down. */
+    /** A loss, then what lasts. As {@code about.md} tells, one broker was killed at the end, and the others were shut down. */
     @Test
     void anOutageIsNotCalledSound() throws Exception {
         Answers answers = answers("night-of-trouble");
-        assertTrue(answers.headline().startsWith("21 partitions have no leader when the log ends, if the last "
-            + "records were committed: brokers 11 and 12 were shut down and broker 13 was fenced. The first has had none since "
-            + "2026-12-17 09:12:18Z. Earlier, 4 partitions had no leader between 09:08:14Z and 09:10:08Z, "
-            + "each for up to 1 min 25 s. "),
-            answers.headline());
+        assertEquals("Partition metrics-0 got a leader that was out of sync at 2026-12-17 09:09:29Z, so messages may be lost: "
+            + "brokers 12 and 13 went down without a controlled shutdown. 21 partitions are offline when the log ends, the "
+            + "first since 2026-12-17 09:12:18Z, if the last records were committed: brokers 11 and 12 were shut down, broker "
+            + "13 went down without a controlled shutdown.", answers.headline());
         assertTrue(answers.clusters().get(0).partitionLeaders().isMissing());
     }
 
-    /** Most logs are only searched for a partition without a leader; rebuilding the state has to say the same. */
+    /** The first screen and {@code changes --outages} have to say the same. */
     @ParameterizedTest
     @ValueSource(strings = {"night-of-trouble", "wrong-checkpoint", "unclean-stop", "reconfiguration", "static-3.9",
         "static-3.3.2"})

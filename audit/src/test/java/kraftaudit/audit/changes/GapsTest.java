@@ -20,7 +20,8 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.changes.Outage.Problem;
-import kraftaudit.audit.changes.PartitionWords.Event;
+import kraftaudit.audit.words.PartitionSentences;
+import kraftaudit.audit.words.PartitionSentences.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
@@ -140,7 +141,7 @@ class GapsTest {
         new ClusterChanges(undamaged, undamaged.clusters().get(0), 0, Long.MAX_VALUE)
             .each(logged -> {
                 truth.put(key(logged.change()), logged.change());
-                if (logged.change().has(Partitions.ISR) && PartitionWords.event(logged.change()) == Event.ISR_SHRUNK) {
+                if (logged.change().has(Partitions.ISR) && PartitionSentences.event(logged.change()) == Event.ISR_SHRUNK) {
                     shrunk.add(key(logged.change()));
                 }
             });
@@ -159,7 +160,7 @@ class GapsTest {
                         || difference.before().equals(real.of(difference.attribute()).before()), told.toString());
                 });
                 if (shrunk.contains(key(told))) {
-                    assertNotEquals(Event.ISR_GREW, PartitionWords.event(told), told.toString());
+                    assertNotEquals(Event.ISR_GREW, PartitionSentences.event(told), told.toString());
                 }
             }
         });

@@ -36,8 +36,8 @@ class OutageTextTest {
         Spell before = ended("2026-11-30T23:00:00Z", "2026-11-30T23:00:05Z", 1);
         assertEquals("earlier, 1 partition had no leader for 5 s from 2026-11-30 23:00:00Z", clauses(before, lasts).get(1),
             "on another day");
-        assertEquals(List.of("37 partitions had no leader for up to 4 min 12 s from 2026-12-01 02:00:00Z on, and once more for a "
-            + "shorter time"), clauses(before, night));
+        assertEquals(List.of("37 partitions had no leader for up to 4 min 12 s from 2026-12-01 02:00:00Z on; 1 shorter outage "
+            + "hit 1 partition"), clauses(before, night));
     }
 
     @Test

@@ -88,7 +88,8 @@ class AdviceTest {
         String sample = Samples.folder("lost-voter-change").toString();
         assertTrue(Ran.run("timeline", "--at", "02:13", sample).flat()
             .contains("the log goes from 2026-11-29T20:06:40.636Z to 2026-11-29T20:07:53.038Z"));
-        assertTrue(Ran.run("changes", "--at", "02:13", sample).flat().contains("The log ends at 2026-11-29 20:07:53Z"));
+        assertTrue(Ran.run("changes", "--at", "02:13", sample).flat()
+            .contains("from 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z"));
     }
 
     /** A link is seen and not followed: every command says so first. */

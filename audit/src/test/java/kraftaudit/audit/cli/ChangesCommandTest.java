@@ -122,7 +122,9 @@ class ChangesCommandTest {
     @Test
     void outagesSayWhenAndWhatEndedThem() {
         List<String> lines = changes("--outages");
-        assertEquals("1 partition had no leader for 5 min from 2026-12-01 00:03:00Z.", lines.get(1).strip());
+        assertEquals("1 partition had no leader for 5 min from 2026-12-01 00:03:00Z.", lines.stream().filter(line ->
+            line.contains("had no leader")).findFirst().orElseThrow().strip());
+        assertEquals("Not examined: 1 record that this release cannot read.", lines.get(1));
         assertTrue(lines.contains("2026-12-01 00:03:00Z to 2026-12-01 00:08:00Z (5 min): 1 partition with no leader: orders-0"),
             lines::toString);
         assertTrue(lines.contains("ended: got a leader, 2"), lines::toString);
@@ -187,7 +189,7 @@ class ChangesCommandTest {
         new NodeDirectory().segment(0, batch(0, partition(0), partition(1))).write(other);
         Ran ran = Ran.run("state", other.toString());
         assertEquals(0, ran.code(), ran.err());
-        assertTrue(ran.out().contains(ORDERS + "-1") && !ran.out().contains("Topics"), ran.out());
+        assertTrue(ran.out().contains(ORDERS + "-1") && ran.out().contains("only this id is known"), ran.out());
     }
 
     @Test

@@ -33,12 +33,12 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveWriter;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code audit --output}: what is in the folder, that it repeats, and that nothing else is touched. */
 class CompliancePackageTest {
     private static final Set<String> FILES =
-        new TreeSet<>(Set.of("report.txt", "report.html", "outcomes.csv", "findings.csv", "voters.csv",
+        new TreeSet<>(Set.of("report.txt", "report.html", "outcomes.csv", "findings.csv", "incidents.csv", "voters.csv",
         "timeline.csv", "report.json", "report.sarif", "timeline.svg", "manifest.json", "manifest.sha256"));
     private static final Path SAMPLE = Samples.folder("lost-voter-change");
 

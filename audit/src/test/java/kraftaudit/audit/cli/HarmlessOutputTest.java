@@ -75,7 +75,7 @@ final class HarmlessOutputTest {
         String sample = "reformatted-1-one-copy-left";
         says(run("recover --voters 1 --plan", sample), "from the log of node11", "STOP THE CONTROLLERS NOW");
         says(run("recover --voters 1 --plan --from node11", sample), "from the log of node11", "-stray");
-        for (String command : List.of("compare")) {
+        for (String command : List.of("compare", "audit")) {
             says(run(command, sample), "Stop the controllers now (node1), then recover from node11");
             assertFalse(run(command, sample).flat().matches(".*Recover from:? node1 .*"));
         }

@@ -81,6 +81,12 @@ class TypedFormsTest {
         oneOfEachKind.values().forEach(name -> assertEquals("", Ran.run("changes", "--name", name, SAMPLE).err(), name));
     }
 
+    /** Offset 15 is the second record of its batch. */
+    @Test
+    void aPrintedOffsetFindsItsChange() {
+        assertTrue(run("changes --at 15").out().contains("controller 3 registered"));
+    }
+
     /** Covers every command, those that are added later too. */
     @Test
     void allTextShowsTheZone() {

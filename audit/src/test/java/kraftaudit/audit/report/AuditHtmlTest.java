@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
@@ -87,7 +87,8 @@ class AuditHtmlTest {
             assertTrue(text.contains(Escape.text(findings.get(i).message()))
                 && text.contains(findings.get(i).severity().name()), text);
         }
-        assertEquals(1, elements.stream().filter(e -> e.getTagName().equals("svg")).count());
+        assertEquals(1, elements.stream().filter(e -> e.getTagName().equals("svg") && !e.getParentNode().getParentNode()
+            .getNodeName().equals("article")).count());
     }
 
     private static String render(AuditReport report, CaseFile caseFile) {
@@ -100,7 +101,7 @@ class AuditHtmlTest {
         CaseFile caseFile = new CaseFile(Optional.of("Case 42 <b>"), Optional.of("A. Turing"), List.of("incident-42.tar.gz"));
         String html = render(report(Samples.folder("lost-voter-change")), caseFile);
         List<String> order = List.of("Case 42 &lt;b&gt;</dd>", "A. Turing</dd>", "incident-42.tar.gz</dd>", "manifest.json",
-            "was lost", "<td>Committed voters</td>", "Findings: 4 notes", "kraft-audit compare COPIES", "id=\"timeline\"",
+            "was lost", "<td>Committed voters</td>", "Findings: 6 notes", "kraft-audit compare COPIES", "id=\"timeline\"",
             "id=\"finding-1\"", "id=\"catalogue\"", ">held</td>");
         int at = 0;
         for (String part : order) {

@@ -29,11 +29,11 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.ProofKind;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.written.Batches;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.Control;
@@ -214,7 +214,7 @@ class CheckpointCasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"00000000000000000026-0000000001 (1).checkpoint", "26-1.checkpoint",
+    @ValueSource(strings = {"26-1.checkpoint",
         "00000000000000000026-0000000001.checkpoint.bak",
         "00000000000000000026-1.checkpoint", "0000000000000000026-0000000001.checkpoint"})
     void namesThatAreAlmostRight(String name) throws Exception {

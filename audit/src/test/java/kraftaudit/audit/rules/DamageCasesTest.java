@@ -65,7 +65,8 @@ class DamageCasesTest {
         AuditReport report = audit(log().file(SEGMENT, Damaging.set(log().bytes(SEGMENT), 4007, 1)));
         assertEquals(List.of("F03"), report.findings().stream().map(Finding::ruleId).toList());
         assertEquals(51, finding(report, "F03").where().offset().orElseThrow());
-        assertEquals(List.of("E09", "M03", "M10", "R08", "V20", "V21"), List.copyOf(undecided(report).keySet()));
+        assertEquals(List.of("E09", "H01", "H02", "H03", "H04", "H05", "H06", "H07", "H08", "M03", "M10", "R08", "V20", "V21"),
+            List.copyOf(undecided(report).keySet()));
         assertTrue(undecided(report).get("V21").contains("the log is not all here"));
         for (String rule : List.of("O02", "E01", "E02", "E03", "E06", "E07", "E08", "E11", "T01", "T02", "T03")) {
             assertEquals("held", word(report, rule), rule);

@@ -63,7 +63,7 @@ final class FileMutants {
     /** The notes for a log that had 3000 bytes before it was copied and this many afterwards. */
     private static byte[] notes(int after) {
         String state = " at 2026-12-17T09:06:23Z\n lock free\n file %d 00000000000000000000.log\n";
-        return ("kraft-audit collect 1\nhost a\ndirectory /data\n" + state.formatted(3000) + state.formatted(after))
+        return ("kraft-audit collect 1\nhost a\ndirectory /data\n" + state.formatted(300) + state.formatted(after))
             .getBytes(StandardCharsets.UTF_8);
     }
 

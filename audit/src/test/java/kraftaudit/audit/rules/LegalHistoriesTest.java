@@ -86,7 +86,9 @@ class LegalHistoriesTest {
     private void check(SimulatedCapture capture, CaptureInput input) {
         AuditReport report = Rules.check(input);
         assertFalse(report.hasDefect(), capture::toString);
-        report.findings().stream().filter(f -> f.severity() != Severity.NOTE && !isTrue(f, capture, input))
+        // Brokers do crash in the simulation, and H03 says so.
+        report.findings().stream().filter(f -> f.severity() != Severity.NOTE && !f.ruleId().equals("H03") && !isTrue(f, capture,
+            input))
             .forEach(f -> faults.add(f.ruleId() + " " + f.where().copy() + " " + f.message() + ": " + capture));
         count(report);
     }

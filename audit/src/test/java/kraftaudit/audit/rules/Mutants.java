@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 final class Mutants {
     static final List<Mutant> ALL = Stream.of(FileMutants.ALL, OffsetMutants.ALL, EpochMutants.ALL, VoterMutants.ALL,
         LevelMutants.ALL,
-        CheckpointMutants.ALL, IdentityMutants.ALL, TransactionMutants.ALL, BranchMutants.ALL)
+        CheckpointMutants.ALL, IdentityMutants.ALL, TransactionMutants.ALL, BranchMutants.ALL, HealthMutants.ALL)
         .flatMap(List::stream).toList();
 
     private Mutants() {

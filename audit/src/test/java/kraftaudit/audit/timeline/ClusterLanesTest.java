@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.rules.Rules;
 import org.junit.jupiter.api.Test;
 
 /** Compares the lanes of the cluster with what Kafka's own tools said at six moments. */
@@ -116,7 +116,8 @@ class ClusterLanesTest {
             Matcher isr = Pattern.compile("\tIsr: ([0-9,]*)").matcher(line);
             if (setting.find()) {
                 least = Integer.parseInt(setting.group(1));
-            } else if (isr.find() && (isr.group(1).isEmpty() ? 0 : isr.group(1).split(",").length) < least) {
+            } else if (isr.find() && !line.contains("Leader: none")
+                && (isr.group(1).isEmpty() ? 0 : isr.group(1).split(",").length) < least) {
                 below++;
             }
         }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.timeline.BrokerLanes;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
@@ -54,6 +55,9 @@ final class Rows {
         Optional<Summary> voters = voters(rows);
         voters.ifPresent(summaries::add);
         lostEpochs(rows).ifPresent(summaries::add);
+        BrokerLanes.others(whole).ifPresent(others -> summaries.add(new Summary(new Row(Group.CLUSTER, others.lane().row(), "",
+            List.of(others.lane())),
+            others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
         summaries.forEach(summary -> folded.add(summary.row().key()));
         // A voter with a new directory keeps its id, so that only its own row shows the change. Static voters have none.
         List<Integer> ids = rows.stream().filter(row -> !row.detail().equals("no directory id"))
@@ -115,8 +119,9 @@ final class Rows {
         List<Row> rows = new ArrayList<>();
         for (Row row : Row.of(timeline)) {
             Optional<Summary> its = summaries.stream().filter(summary -> summary.parts().contains(row.key())).findFirst();
-            if (row.group() == Group.COPIES && its.filter(summary -> summary.parts().get(0).equals(row.key())).isPresent()) {
-                rows.add(filtered(its.get().row(), timeline));
+            if ((row.group() == Group.COPIES || row.group() == Group.CLUSTER)
+                && its.filter(summary -> summary.parts().get(0).equals(row.key())).isPresent()) {
+                rows.add(row.group() == Group.COPIES ? filtered(its.get().row(), timeline) : its.get().row());
             }
             if (its.isEmpty() || !choice.folded().contains(its.get().row().key()) || choice.pinned().contains(row.key())) {
                 rows.add(row.key().equals(curve) ? new Row(Group.LEVELS, row.name(), row.detail(), row.lanes()) : row);

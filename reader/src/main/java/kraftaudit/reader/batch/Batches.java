@@ -310,9 +310,10 @@ public final class Batches {
                 throw changed(new IndexOutOfBoundsException(next));
             }
             int at = next;
-            lookedAt = at;
             next += BatchHeader.PREFIX + BatchHeader.batchLength(bytes, at);
             long base = BatchHeader.baseOffset(bytes, at);
+            // If reading stops within a batch, it has to go on in that batch and not in this one.
+            lookedAt = base > to && lookedAt >= 0 ? lookedAt : at;
             if (base >= to) {
                 next = soundTo;
             } else if (base + BatchHeader.lastOffsetDelta(bytes, at) >= from) {

@@ -32,4 +32,11 @@ public record CapturedFile(Path path, String name, FileKind kind, long length, S
     public int hashCode() {
         return path.hashCode();
     }
+
+    /** Whether it is the zero checkpoint, also after Kafka has renamed it for deletion. */
+    public boolean isZeroCheckpoint() {
+        return kind == FileKind.ZERO_CHECKPOINT
+            || kind == FileKind.CHECKPOINT_DELETED && CheckpointId.parse(ownName()).filter(id -> id.endOffset() == 0
+            && id.epoch() == 0).isPresent();
+    }
 }

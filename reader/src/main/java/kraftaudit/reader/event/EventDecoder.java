@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.record.Cursor;
+import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
-import kraftaudit.reader.record.RecordSchema;
 import kraftaudit.reader.record.Malformed;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.reader.record.RecordSchema;
 import kraftaudit.reader.record.Schemas;
-import kraftaudit.reader.record.DecodedRecord;
 
 /**
  * Turns the values of control records and of audited data records into events. One per file, because it remembers the types
@@ -109,9 +109,14 @@ public final class EventDecoder {
                 return head;
             }
         } catch (Malformed malformed) {
-            events.add(undecodable(at, malformed));
             value.moveTo(message);
-            lookalike(at, apiKey, version, value, events);
+            if (apiKey == profile.apiKey() && profile.tentative() && lastLevel.orElse(0) < profile.firstLevel()) {
+                // The key is not settled, and other drafts claim it too.
+                unknown(at, apiKey, version, value, events);
+            } else {
+                events.add(undecodable(at, malformed));
+                lookalike(at, apiKey, version, value, events);
+            }
             return head;
         }
         if (decoder.unknownTags()) {

@@ -1,5 +1,6 @@
 /**
  * The one walk along a branch of the log. {@link kraftaudit.replay.cluster.ClusterWalk} compares every checkpoint with the state,
- * hands each batch or transaction to its observers, and says in a {@link kraftaudit.replay.cluster.Coverage} what it could not see.
+ * hands each batch or transaction to its observers, and says in a {@link kraftaudit.replay.cluster.Coverage} what it could not
+ * see.
  */
 package kraftaudit.replay.cluster;

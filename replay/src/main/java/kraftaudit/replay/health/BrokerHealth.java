@@ -14,6 +14,7 @@ import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.PartitionChange;
 import kraftaudit.replay.state.Value;
 
 /** Follows the phases of brokers and their log directories. */
@@ -84,22 +85,26 @@ final class BrokerHealth {
                 Track track = track(change.entity().nodeId());
                 Broker after = track.broker.after(state, change);
                 directories(track, after, change);
-                phase(track, after, change, !decision.partitions().isEmpty());
+                phase(track, after, change, decision.partitions());
                 move(track, after, change.at());
             }
         }
     }
 
-    private void phase(Track track, Broker after, Change change, boolean movesPartitions) {
+    private void phase(Track track, Broker after, Change change, List<PartitionChange> moved) {
         if (after.phase().isDown() && track.down == null) {
             boolean served = track.broker.phase() == Broker.Phase.ONLINE;
             Cause.Type how = switch (after.phase()) {
                 case STARTING -> served ? Cause.Type.RESTARTED : Cause.Type.REGISTERED;
-                case FENCED -> served || movesPartitions ? Cause.Type.FENCED : Cause.Type.BEFORE_LOG;
+                case FENCED -> moved.stream().anyMatch(one -> one.deposes(after.id())) ? Cause.Type.FENCED : Cause.Type.STOPPED;
                 default -> Cause.Type.CONTROLLED_SHUTDOWN;
             };
             track.down = open(Episode.Type.BROKER_DOWN, event(how, change));
         } else if (after.phase() != track.broker.phase() && !after.phase().isDown() && after.phase() != Broker.Phase.UNKNOWN) {
+            if (track.down != null && track.broker.phase() == Broker.Phase.FENCED && after.phase() == Broker.Phase.ONLINE) {
+                // The same process is back, so it had only lost its session.
+                track.down = Episode.ofNode(Episode.Type.BROKER_DOWN, after.id(), 1, track.down.began(), Optional.empty());
+            }
             track.down = close(track.down, event(after.phase() == Broker.Phase.ONLINE ? Cause.Type.UNFENCED
                 : Cause.Type.UNREGISTERED, change));
         }

@@ -18,6 +18,8 @@ public record Cause(Type type, int node, Origin at) {
         CONTROLLED_SHUTDOWN,
         /** The controller fenced a broker that had not begun a controlled shutdown. */
         FENCED,
+        /** A broker that led no partition was fenced. Kafka writes the same whether it stopped in order or crashed. */
+        STOPPED,
         /** A new process registered while the old one still counted as online. */
         RESTARTED,
         /** A broker registered for the first time. */

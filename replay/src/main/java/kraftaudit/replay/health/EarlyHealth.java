@@ -50,11 +50,7 @@ final class EarlyHealth {
         if (from < 0 || !change.partition().isNamed()) {
             return;
         }
-        boolean dropped = false;
-        for (Cause event : events) {
-            dropped |= event.type() != Cause.Type.UNFENCED && event.type() != Cause.Type.REGISTERED && after.replicaCount() >= 0
-                && change.drops(event.node());
-        }
+        boolean dropped = isFailover(change, events);
         boolean doubt = !after.exists() || before.leader() == PartitionState.NOT_KNOWN
             && after.leader() != PartitionState.NOT_KNOWN
             && (change.election().isUnclean() || change.changesReplicas());
@@ -71,6 +67,17 @@ final class EarlyHealth {
         if (doubt || partitions.contains(change.partition())) {
             doubt(change.partition(), change.at());
         }
+    }
+
+    /** Whether the change follows from a broker that goes down in the same decision. */
+    boolean isFailover(PartitionChange change, List<Cause> events) {
+        for (Cause event : events) {
+            if (event.type() != Cause.Type.UNFENCED && event.type() != Cause.Type.REGISTERED && change.after().replicaCount() >= 0
+                && change.drops(event.node())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The health of a partition is unknown at this record. */

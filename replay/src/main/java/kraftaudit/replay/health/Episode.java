@@ -13,7 +13,8 @@ import kraftaudit.replay.state.PartitionState;
  * @param node      the broker or controller; for a partition, the new leader or the replica that it waits for; otherwise -1
  * @param partition as it was when the episode began
  * @param amount    the min ISR that a partition is below; 1 if an elected replica was out of sync; the number of lost changes or
- *                  of elections; the new metadata.version. 0 if that is unknown
+ *                  of elections; the new metadata.version; 1 if a broker came back without a restart.
+ *                  For a voter, how many milliseconds it ends before the others. 0 if that is unknown
  * @param trigger   what it goes back to. Episodes that follow from the same event share this object
  * @param ended     empty if it lasts at the end of the log
  */
@@ -93,9 +94,10 @@ public record Episode(Type type, int node, Optional<Entity> partition, long amou
         return type == Type.BROKER_DOWN || type == Type.DIRECTORY_FAILED;
     }
 
-    /** Whether a broker went down without a controlled shutdown. */
+    /** Whether a broker went down, and the log has no controlled shutdown. */
     public boolean isFailure() {
-        return type == Type.BROKER_DOWN && (began.type() == Cause.Type.FENCED || began.type() == Cause.Type.RESTARTED);
+        return type == Type.BROKER_DOWN && (began.type() == Cause.Type.FENCED || began.type() == Cause.Type.RESTARTED
+            || began.type() == Cause.Type.STOPPED);
     }
 
     /** Those of one type. */

@@ -61,6 +61,9 @@ public final class HealthObserver implements Observer {
             || before.replicaCount() < 0)) {
             early.changed(state, change, brokers.events());
         }
+        if (change.mayHideUncleanElection() && !early.isFailover(change, brokers.events())) {
+            early.doubt(change.partition(), change.at());
+        }
         partitions.changed(state, change);
     }
 

@@ -38,6 +38,7 @@ public final class Incidents {
     private final List<Incident> found = new ArrayList<>();
     /** Trouble of brokers and partitions. */
     private final List<EpisodeGroup> troubles = new ArrayList<>();
+    private final Set<EpisodeGroup> flaps = new HashSet<>();
     /** Everything else, by what it will be. */
     private final Map<Incident.Type, List<EpisodeGroup>> others = new EnumMap<>(Incident.Type.class);
 
@@ -91,7 +92,7 @@ public final class Incidents {
 
     private boolean isStuck(Episode move) {
         return move.lasts() && (move.milliseconds(end) > Thresholds.LONG_MOVE || facts.downAt(move.node(), end.offset())
-            .filter(down -> down.began().type() == Cause.Type.FENCED || down.milliseconds(end) > Thresholds.GRACE
+            .filter(down -> down.isFailure() || down.milliseconds(end) > Thresholds.GRACE
                 || down.from().offset() < move.from().offset()).isPresent());
     }
 
@@ -126,7 +127,8 @@ public final class Incidents {
     /** A harmless restart is part of an incident if the partitions of that incident lacked this broker too. */
     private void restarts(List<EpisodeGroup> downs) {
         List<EpisodeGroup> harmless = new ArrayList<>();
-        downs.forEach(group -> (Routine.isHarmless(group, end) ? harmless : troubles).add(group));
+        flaps.addAll(flaps(downs));
+        downs.forEach(group -> (Routine.isHarmless(group, end) && !flaps.contains(group) ? harmless : troubles).add(group));
         Set<Episode> involved = Collections.newSetFromMap(new IdentityHashMap<>());
         for (EpisodeGroup trouble : troubles) {
             for (int broker : trouble.replicas()) {
@@ -170,11 +172,12 @@ public final class Incidents {
             found.add(facts.incident(typeOf(group), group));
         }
         others.forEach((type, groups) -> {
-            for (EpisodeGroup group : switch (type) {
+            List<EpisodeGroup> together = switch (type) {
                 case FULL_SHUTDOWN, SPLIT, LOST_CHANGES, ELECTION_STORM, UPGRADE -> groups;
                 case VOTERS_BEHIND, CATCH_UP -> EpisodeGroup.series(groups, Long.MAX_VALUE);
                 default -> EpisodeGroup.series(groups, Thresholds.SERIES);
-            }) {
+            };
+            for (EpisodeGroup group : together) {
                 boolean rolling = type == Incident.Type.RESTART
                     && group.any(episode -> episode.partition().isEmpty() && episode.node() != group.episodes().get(0).node());
                 found.add(facts.incident(rolling ? Incident.Type.ROLLING_RESTART : type, group));
@@ -193,7 +196,6 @@ public final class Incidents {
         List<EpisodeGroup> incidents = new ArrayList<>();
         Map<Integer, EpisodeGroup> lastOfBroker = new HashMap<>();
         EpisodeGroup last = null;
-        Set<EpisodeGroup> flaps = flaps();
         for (EpisodeGroup group : EpisodeGroup.byTime(troubles)) {
             int broker = group.episodes().get(0).trigger().node();
             EpisodeGroup same = lastOfBroker.get(broker);
@@ -214,11 +216,11 @@ public final class Incidents {
     }
 
     /** The failures that are part of a series of one broker. */
-    private Set<EpisodeGroup> flaps() {
+    private static Set<EpisodeGroup> flaps(List<EpisodeGroup> downs) {
         Set<EpisodeGroup> flaps = new HashSet<>();
         Map<Integer, List<EpisodeGroup>> series = new HashMap<>();
-        for (EpisodeGroup group : EpisodeGroup.byTime(troubles)) {
-            if (group.down() != null && group.down().isFailure()) {
+        for (EpisodeGroup group : downs) {
+            if (group.down().isFailure()) {
                 List<EpisodeGroup> own = series.computeIfAbsent(group.down().node(), broker -> new ArrayList<>());
                 if (!own.isEmpty() && group.from() - own.get(own.size() - 1).from() > Thresholds.SERIES) {
                     own.clear();

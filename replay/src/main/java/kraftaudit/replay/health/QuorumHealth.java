@@ -39,6 +39,8 @@ public final class QuorumHealth {
     private final List<LogPieces.Piece> log;
     private final List<Event.LeaderChange> leaders;
     private final List<Episode> episodes = new ArrayList<>();
+    /** The shortest pause that means something in this log. */
+    private long least;
 
     private QuorumHealth(CaptureHistory history) {
         this.history = history;
@@ -91,7 +93,7 @@ public final class QuorumHealth {
             batches += piece.run().batches();
             busy += piece.run().lastTimestamp() - piece.run().firstBatch().timestamp() - piece.run().silenceMs();
         }
-        long least = Math.max(Thresholds.NO_LEADER, 5 * (busy / batches));
+        least = Math.max(Thresholds.NO_LEADER, 5 * (busy / batches));
         for (int i = 1; noOps && i < log.size(); i++) {
             Run before = log.get(i - 1).run();
             Run run = log.get(i).run();
@@ -158,15 +160,18 @@ public final class QuorumHealth {
     // ---- voters whose copies end early ----
 
     private void voters(Health health) {
-        Run end = log.get(log.size() - 1).run();
+        List<CopyHistory> newest = new ArrayList<>();
         Optional<VoterSet> voters = main.spans().isEmpty() ? Optional.empty() : main.spans().get(main.spans().size() - 1)
             .voters();
         for (int voter : voters.map(set -> List.copyOf(set.ids())).orElse(List.of())) {
             history.copies().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter))
                 && lastRun(copy).isPresent())
                 .max(Comparator.comparingLong(copy -> lastRun(copy).orElseThrow().lastTimestamp()))
-                .ifPresent(copy -> voter(voter, copy, end, health));
+                .ifPresent(newest::add);
         }
+        // Observers may have been copied later; R07 is about that.
+        newest.stream().flatMap(copy -> lastRun(copy).stream()).max(Comparator.comparingLong(Run::lastTimestamp))
+            .ifPresent(end -> newest.forEach(copy -> voter(copy.id().nodeId().getAsInt(), copy, end, health)));
     }
 
     private static Optional<Run> lastRun(CopyHistory copy) {
@@ -178,7 +183,7 @@ public final class QuorumHealth {
     private void voter(int id, CopyHistory copy, Run end, Health health) {
         Origin last = last(lastRun(copy).orElseThrow());
         long behind = end.lastTimestamp() - last.timestamp();
-        if (behind < Thresholds.NO_LEADER || history.conflict() || wasSeenAfter(id, last, end)) {
+        if (behind < least || history.conflict() || wasSeenAfter(id, last, end)) {
             return;
         }
         Optional<Long> copied = copy.scan().copyNotes().flatMap(FileReading::value).map(notes ->
@@ -186,10 +191,10 @@ public final class QuorumHealth {
         boolean fenced = health.episodes().stream().anyMatch(episode -> episode.node() == id && episode.lasts()
             && episode.type() == Episode.Type.BROKER_DOWN);
         if (history.options().stopped() || fenced || copied.orElse(0L) >= Thresholds.NO_LEADER) {
-            add(Episode.Type.VOTER_DOWN, 0, new Cause(Cause.Type.LAST_RECORD, id, last), null);
+            add(Episode.Type.VOTER_DOWN, behind, new Cause(Cause.Type.LAST_RECORD, id, last), null);
         } else if (copied.isEmpty() && (behind >= Thresholds.EARLY_COPY || leaderOf(last.epoch()) == id
             && end.epoch() > last.epoch() || othersEndTogether(end))) {
-            add(Episode.Type.VOTER_ENDS_EARLY, 0, new Cause(Cause.Type.LAST_RECORD, id, last), null);
+            add(Episode.Type.VOTER_ENDS_EARLY, behind, new Cause(Cause.Type.LAST_RECORD, id, last), null);
         }
     }
 

@@ -32,7 +32,7 @@ final class Routine {
                 online.add(phase.broker());
                 continue;
             }
-            boolean left = online.remove(phase.broker()) || phase.from().checkpoint();
+            boolean left = online.remove(phase.broker()) || phase.from().checkpoint() || i == 0;
             if (!left || !online.isEmpty() || !phase.phase().isDown() || i + 1 < phases.size() && phases.get(i + 1).from()
                 .offset() == offset) {
                 continue;
@@ -57,7 +57,7 @@ final class Routine {
             Cause.Type how = open.get(i).down().began().type();
             if (!members.isEmpty() && members.get(members.size() - 1).from() - open.get(i).from() > Thresholds.GRACE) {
                 break;
-            } else if (how != Cause.Type.CONTROLLED_SHUTDOWN) {
+            } else if (how != Cause.Type.CONTROLLED_SHUTDOWN && (how != Cause.Type.STOPPED || open.get(i).down().amount() > 0)) {
                 failure |= how != Cause.Type.REGISTERED;
             } else if (failure) {
                 return List.of();
@@ -88,6 +88,7 @@ final class Routine {
         Episode down = group.down();
         boolean wanted = switch (down.began().type()) {
             case CONTROLLED_SHUTDOWN, REGISTERED -> true;
+            case STOPPED -> down.amount() == 0;
             // The log can begin in the middle of a restart.
             case BEFORE_LOG -> !down.lasts() && down.milliseconds(end) <= Thresholds.GRACE;
             default -> false;

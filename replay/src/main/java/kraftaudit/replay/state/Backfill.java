@@ -36,6 +36,7 @@ final class Backfill implements Edit.Sink {
     private long lastPartitionChange = -1;
     /** The broker that was just unfenced, and the offset at which its next election would be. */
     private int unfenced;
+    private long unfencedAt;
     private long nextElection = -1;
     private boolean sound = true;
 
@@ -77,7 +78,8 @@ final class Backfill implements Edit.Sink {
             touches.created = edit.creates();
             lastTopic.put(edit.partition(), touches);
         }
-        if (source.offset() == nextElection && edit.elects(unfenced)) {
+        if (source.offset() == nextElection && edit.elects(unfenced) && (source.baseOffset() <= unfencedAt
+            || source.offset() - unfencedAt >= EditReader.SPLIT)) {
             nextElection++;
             touches.offline |= touches.elections == 0;
         }
@@ -132,6 +134,7 @@ final class Backfill implements Edit.Sink {
         Patch before = new Patch(false);
         if (patches && fenced == Brokers.FALSE) {
             unfenced = id;
+            unfencedAt = source.offset();
             nextElection = source.offset() + 1;
             before.set(Brokers.FENCED, Brokers.TRUE);
         } else if (patches && (edit.patch().get(Brokers.IN_CONTROLLED_SHUTDOWN) != null

@@ -10,6 +10,9 @@ import kraftaudit.replay.copy.CheckpointFacts;
 
 /** Turns the records of logs and checkpoints into edits. Not thread-safe. */
 final class EditReader {
+    /** The controller splits a larger decision into batches of this many records. */
+    static final int SPLIT = 10_000;
+
     private final Schemas schemas;
     private final RecordTypes types;
     private final Decoder decoder;
@@ -40,7 +43,7 @@ final class EditReader {
                     record(in, source, sink);
                 }
             }
-            if (uncounted.visibleEnd(in.endOffset()) == in.endOffset()) {
+            if (in.count() != SPLIT && uncounted.visibleEnd(in.endOffset()) == in.endOffset()) {
                 sink.decided();
             }
         }

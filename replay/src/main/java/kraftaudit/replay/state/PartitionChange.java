@@ -86,6 +86,13 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
             ? Election.LAST_LEADER : Election.OUT_OF_SYNC;
     }
 
+    /** Whether an election that shows no sign of it can have been unclean, since both signs are unknown. */
+    public boolean mayHideUncleanElection() {
+        return election() == Election.CLEAN && after.get(PartitionState.RECOVERY) != Value.NONE && changes(PartitionState.ISR)
+            && after.isrCount() == 1 && (before.isrCount() < 0 || !before.isr().has(after.leader())
+            && before.get(PartitionState.ELR) == Value.UNKNOWN);
+    }
+
     /** A reassignment is done if the replicas to add have stayed and those to remove have gone. */
     public Reassignment reassignment() {
         if (!before.exists() || !after.exists() || !changes(PartitionState.ADDING) && !changes(PartitionState.REMOVING)) {
@@ -108,11 +115,19 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
 
     /** Whether the broker left the ISR or ceased to lead; where the values before are unknown, whether it can have. */
     public boolean drops(int broker) {
-        boolean replica = after.replicaCount() < 0 || after.replicas().has(broker);
         return changes(PartitionState.ISR) && !after.isr().has(broker)
-                && (before.isrCount() < 0 ? replica : before.isr().has(broker))
-            || changes(PartitionState.LEADER) && after.leader() != broker
-                && (before.leader() == PartitionState.NOT_KNOWN ? replica : before.leader() == broker);
+                && (before.isrCount() < 0 ? mayBeReplica(broker) : before.isr().has(broker))
+            || deposes(broker);
+    }
+
+    /** Whether the broker ceased to lead; where the leader before is unknown, whether it can have. */
+    public boolean deposes(int broker) {
+        return changes(PartitionState.LEADER) && after.leader() != broker && after.exists()
+            && (before.leader() == PartitionState.NOT_KNOWN ? mayBeReplica(broker) : before.leader() == broker);
+    }
+
+    private boolean mayBeReplica(int broker) {
+        return after.replicaCount() < 0 || after.replicas().has(broker);
     }
 
     private boolean changes(int slot) {

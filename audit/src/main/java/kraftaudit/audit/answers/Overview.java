@@ -1,0 +1,53 @@
+package kraftaudit.audit.answers;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.words.RoutineWords;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+
+/**
+ * What happened to a cluster, and how much of it was examined.
+ *
+ * @param examined  the period and the nodes, such as {@code 2026-12-14 12:00:00Z to ...: 3 of 3 voters, 3 of 12 brokers}
+ * @param incidents worst first, without routine
+ * @param routine   all routine on one line
+ * @param brief     the answers that a first screen needs, in short words
+ */
+public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
+    List<Answer> brief) {
+    public Overview {
+        incidents = List.copyOf(incidents);
+        brief = List.copyOf(brief);
+    }
+
+    static Overview of(Analysis analysis, CommittedVoters voters, List<Answer> brief) {
+        List<String> nodes = new ArrayList<>();
+        copied(analysis.cluster(), voters.ids(), "voter").ifPresent(nodes::add);
+        analysis.end().flatMap(end -> copied(analysis.cluster(), end.entities(Kind.BROKER).map(Entity::nodeId).toList(),
+            "broker")).ifPresent(nodes::add);
+        String copies = nodes.isEmpty() ? English.count(analysis.cluster().copies().size(), "copy") : "copies of "
+            + String.join(", ", nodes);
+        return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
+            analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes()), brief);
+    }
+
+    /** The times of the first and the last record. */
+    public static Optional<String> period(Coverage coverage) {
+        return coverage.from().filter(from -> TimeWords.isTime(from.timestamp()))
+            .map(from -> TimeWords.period(from.timestamp(), coverage.until().orElseThrow().timestamp()));
+    }
+
+    private static Optional<String> copied(CaptureHistory cluster, List<Integer> ids, String role) {
+        long here = cluster.copies().stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().filter(ids::contains)
+            .count();
+        return ids.isEmpty() ? Optional.empty() : Optional.of(here + " of " + English.count(ids.size(), role));
+    }
+}

@@ -1,0 +1,86 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.changes.MissingLog;
+import kraftaudit.audit.incidents.ChosenIncidents;
+import kraftaudit.audit.incidents.IncidentsCsv;
+import kraftaudit.audit.incidents.IncidentsDocument;
+import kraftaudit.audit.incidents.IncidentsText;
+import kraftaudit.audit.report.Json;
+import kraftaudit.audit.report.Page;
+import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.replay.CaptureHistory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What went wrong in the cluster. */
+@Command(addMethodSubcommands = false, name = "incidents", header =
+    "what went wrong in the cluster, worst first, apart from routine",
+    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit incidents [options] PATH...",
+    description = {"", "Outages, unclean elections, failed brokers and trouble of the quorum: when each began, what set it",
+        "off, how far it reached, what ended it and what changed just before. Routine takes one line.", ""},
+    footer = {"", "Examples:", "  kraft-audit incidents --details /captures/incident-42",
+        "  kraft-audit incidents --since -1d --topic orders node1", "  kraft-audit incidents --format csv node1 > incidents.csv"})
+final class IncidentsCommand extends CaptureCommand {
+    @Mixin
+    private FormatOption format;
+
+    @Mixin
+    private WantedOptions wanted;
+
+    @Mixin
+    private PeriodOptions period;
+
+    @Option(names = "--details", description = "text: the course of each incident, and each piece of routine")
+    private boolean details;
+
+    @Override
+    public List<String> columns() {
+        return IncidentsCsv.HEADER;
+    }
+
+    @Override
+    public Map<String, Class<?>> documents() {
+        return Map.of("incidents", IncidentsDocument.class);
+    }
+
+    @Override
+    void check() throws WrongUsage {
+        period.check();
+        if (wanted.wanted().principal().isPresent()) {
+            throw new WrongUsage("incidents are about nodes and partitions: choose them with --name or --broker");
+        }
+    }
+
+    @Override
+    int answer(CaptureInput capture) throws IOException {
+        List<ChosenIncidents> clusters = new ArrayList<>();
+        Page page = new Page(output().style());
+        for (CaptureHistory cluster : capture.clusters()) {
+            Period part = period.of(cluster);
+            ChosenIncidents chosen = ChosenIncidents.of(capture.analysis(cluster).orThrow(), part, wanted.wanted());
+            List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
+            if (format.format() == FormatOption.Format.TEXT) {
+                IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
+                    (period.isGiven() ? part.given() : "") + (wanted.wanted().isAll() ? "" : " for these options"), details);
+                outside.forEach(sentence -> page.line(0, 2, sentence));
+            } else {
+                tellOfMissing(outside);
+                tellOfMissing(CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()));
+            }
+            clusters.add(chosen);
+        }
+        print(switch (format.format()) {
+            case TEXT -> page.toString();
+            case CSV -> IncidentsCsv.render(clusters, output().csvRaw());
+            case JSON -> Json.write(IncidentsDocument.of(clusters));
+        });
+        return ExitCode.NOTHING;
+    }
+}

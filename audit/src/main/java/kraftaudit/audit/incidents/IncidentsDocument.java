@@ -1,0 +1,79 @@
+package kraftaudit.audit.incidents;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import kraftaudit.audit.report.AnswersDocument;
+import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Times;
+import kraftaudit.audit.words.ChangeSentences;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Origin;
+
+/** The JSON of {@code incidents}. */
+public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> clusters) {
+    /** @param assumedMinIsr whether 1 was assumed where nothing in the capture sets min.insync.replicas */
+    public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
+        List<IncidentEntry> incidents) {
+    }
+
+    /**
+     * An incident, or a piece of routine.
+     *
+     * @param until          null if it lasts when the log ends
+     * @param uncleanLeaders partitions that elected a replica that was, or may have been, out of sync
+     * @param before         what changed shortly before
+     */
+    public record IncidentEntry(int rank, Incident.Type kind, boolean planned, Optional<String> from, Optional<String> until,
+        long fromOffset,
+        OptionalLong untilOffset, Status status, List<Integer> brokers, int partitionsOffline, int partitionsBelowMinIsr,
+        int uncleanLeaders,
+        String summary, int lastLeadersReturned, Optional<String> endedBy, Optional<String> trigger, List<TopicReach> offline,
+        List<TopicReach> belowMinIsr,
+        List<TopicReach> unclean, List<EarlierChange> before) {
+    }
+
+    /** @param topic null if no copy has the name */
+    public record TopicReach(Optional<String> topic, String topicId, int partitions) {
+    }
+
+    /** A change shortly before an incident. */
+    public record EarlierChange(Optional<String> timestamp, long offset, String change) {
+    }
+
+    public static IncidentsDocument of(List<ChosenIncidents> clusters) {
+        return new IncidentsDocument(Documents.SCHEMA_VERSION, clusters.stream().map(cluster ->
+            new ClusterIncidents(cluster.clusterId(),
+            AnswersDocument.CoverageAnswer.of(cluster.coverage()), cluster.assumedMinIsr(), entries(cluster))).toList());
+    }
+
+    static List<IncidentEntry> entries(ChosenIncidents cluster) {
+        return IntStream.range(0, cluster.incidents().size()).mapToObj(i -> entry(i + 1, cluster.incidents().get(i))).toList();
+    }
+
+    private static IncidentEntry entry(int rank, Incident incident) {
+        Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
+        return new IncidentEntry(rank, incident.type(), incident.planned(), Times.iso(incident.from().timestamp()),
+            until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
+            until.stream().mapToLong(Origin::offset).findFirst(), incident.status(), incident.brokers(),
+            incident.offline().partitions(), incident.belowMinIsr().partitions(), incident.unclean().partitions(),
+            IncidentWords.summary(incident), incident.reach(Episode.Type.LAST_LEADER_RETURNED).partitions(),
+            until.map(at -> IncidentWords.end(incident)), incident.planned() ? Optional.empty()
+            : Optional.of(IncidentWords.trigger(incident)),
+            topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
+            incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
+            ChangeSentences.of(change))).toList());
+    }
+
+    private static List<TopicReach> topics(Reach reach) {
+        return reach.topics().stream().map(one -> new TopicReach(Optional.of(one.topic()).filter(Entity::isNamed)
+            .map(Entity::name),
+            one.topic().id().orElseThrow().toString(), one.partitions())).toList();
+    }
+}

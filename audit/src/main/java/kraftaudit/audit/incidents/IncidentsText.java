@@ -1,0 +1,59 @@
+package kraftaudit.audit.incidents;
+
+import java.util.List;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Overview;
+import kraftaudit.audit.report.Page;
+import kraftaudit.audit.report.Words;
+import kraftaudit.audit.words.CourseWords;
+import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.IncidentFactSheet;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.RoutineWords;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.health.Incident;
+
+/** Incidents for people. */
+public final class IncidentsText {
+    private static final int NAMED = 3;
+    private static final int NAMED_IN_DETAIL = 20;
+    private static final int NAME_COLUMN = 16;
+
+    private IncidentsText() {
+    }
+
+    /**
+     * @param chosenBy words for a period or a filter, to follow "No incident"; empty if there is none
+     * @param details  whether to tell the course of each incident, and to list the routine
+     */
+    public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
+        List<Incident> incidents = chosen.incidents().stream().filter(incident -> !incident.planned()).toList();
+        page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
+            .orElse(""));
+        page.line(0, 2, (incidents.isEmpty() ? "No incident was found" : English.count(incidents.size(), "incident")) + chosenBy
+            + (incidents.size() > 1 ? ", worst first." : "."));
+        CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
+        for (int i = 0; i < incidents.size(); i++) {
+            incident(page, i + 1, incidents.get(i), details);
+        }
+        RoutineWords.line(chosen.incidents(), chosen.changes()).ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
+        chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
+            page.line(2, 4, TimeWords.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
+            + IncidentWords.summary(routine)));
+    }
+
+    private static void incident(Page page, int rank, Incident incident, boolean details) {
+        page.blank().line(0, 3, rank + "  " + IncidentWords.sentence(IncidentWords.summary(incident)));
+        IncidentFactSheet.of(incident, details ? NAMED_IN_DETAIL : NAMED).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
+        for (int i = 0; i < steps.size(); i++) {
+            fact(page, i == 0 ? "Course" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp()) + "  "
+                + steps.get(i).words());
+        }
+    }
+
+    private static void fact(Page page, String name, String value) {
+        page.line(name.isEmpty() ? 3 + NAME_COLUMN : 3, 5 + NAME_COLUMN, name.isEmpty() ? value : name
+            + " ".repeat(NAME_COLUMN - name.length()) + value);
+    }
+}

@@ -1,0 +1,46 @@
+package kraftaudit.audit.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Overview;
+import kraftaudit.audit.words.IncidentFactSheet;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.health.Incident;
+
+/** The incidents of a cluster on the first page of the HTML report. */
+final class IncidentsHtml {
+    /** The worst ones get a chart; the table lists all. */
+    private static final int CHARTED = 25;
+    private static final int NAMED = 5;
+
+    private IncidentsHtml() {
+    }
+
+    static void write(HtmlPage page, Overview overview, Analysis analysis) {
+        List<Incident> incidents = overview.incidents();
+        if (!incidents.isEmpty()) {
+            page.element("h3", English.count(incidents.size(), "incident") + (incidents.size() > 1 ? ", worst first" : ""));
+        }
+        if (incidents.size() > 2) {
+            List<List<String>> rows = new ArrayList<>(List.of(List.of("began", "for", "what happened")));
+            incidents.forEach(incident -> rows.add(List.of(TimeWords.second(incident.from().timestamp()),
+                IncidentWords.duration(incident), IncidentWords.summary(incident))));
+            page.table(rows, List.of());
+        }
+        for (int i = 0; i < Math.min(CHARTED, incidents.size()); i++) {
+            Incident incident = incidents.get(i);
+            page.open("article", incident.lasts() ? "lasts" : "");
+            page.element("h4", (i + 1) + ". " + IncidentWords.sentence(IncidentWords.summary(incident))
+                + (incident.lasts() ? " Not over." : ""));
+            if (TimeWords.isTime(incident.from().timestamp()) && TimeWords.isTime(incident.until().timestamp())) {
+                page.open("figure").raw(new IncidentChart(incident, analysis.last()).svg()).close("figure");
+            }
+            page.facts(IncidentFactSheet.of(incident, NAMED));
+            page.close("article");
+        }
+        overview.routine().ifPresent(routine -> page.element("p", "Routine: " + routine + "."));
+    }
+}

@@ -1,0 +1,101 @@
+package kraftaudit.audit.rules;
+
+import static kraftaudit.audit.Severity.IRREGULAR;
+import static kraftaudit.audit.Severity.NOTE;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import kraftaudit.audit.Check;
+import kraftaudit.audit.Rule;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Origin;
+
+/**
+ * H01 to H08: incidents as findings. An incident breaks each rule that one of its episodes is about; routine breaks none.
+ * Election storms, lost changes and splits have their own rules: E10, R02 and R01.
+ */
+final class HealthRules {
+    static final List<Rule> ROWS = List.of(
+        row("H01", "Outside routine, every partition has a leader and its min ISR", NOTE, IRREGULAR,
+            Episode::isOutage),
+        row("H02", "No replica that is out of sync becomes a leader", IRREGULAR, IRREGULAR,
+            episode -> episode.type() == Episode.Type.UNCLEAN_ELECTION),
+        row("H03", "Brokers leave in order and come back", NOTE, IRREGULAR,
+            episode -> episode.type() == Episode.Type.BROKER_DOWN),
+        row("H04", "No broker loses a log directory", NOTE, IRREGULAR,
+            episode -> episode.trigger().type() == Cause.Type.DIRECTORY_FAILED),
+        row("H05", "Replicas on brokers that are online come back into sync", IRREGULAR, IRREGULAR,
+            episode -> episode.type() == Episode.Type.OUT_OF_SYNC),
+        row("H06", "Reassignments finish", IRREGULAR, IRREGULAR,
+            episode -> episode.type() == Episode.Type.REASSIGNMENT),
+        row("H07", "The quorum elects a new leader within seconds", NOTE, NOTE,
+            episode -> episode.type() == Episode.Type.NO_QUORUM_LEADER),
+        row("H08", "Every copied voter follows the log to its end", NOTE, NOTE,
+            episode -> episode.type() == Episode.Type.VOTER_DOWN || episode.type() == Episode.Type.VOTER_ENDS_EARLY));
+
+    private HealthRules() {
+    }
+
+    /** @param lasting the severity if an episode lasts when the log ends */
+    private static Rule row(String id, String title, Severity severity, Severity lasting, Predicate<Episode> about) {
+        return new Rule(id, title, severity, Set.of(), List.of(), (Check.OnCluster) (input, verdict) -> {
+            Analysis analysis = input.analysis();
+            for (Incident incident : analysis.unplanned()) {
+                List<Episode> episodes = incident.episodes().stream().filter(about).toList();
+                if (!episodes.isEmpty()) {
+                    boolean lasts = episodes.stream().anyMatch(Episode::lasts);
+                    verdict.broken(lasts ? lasting : severity, where(input.cluster(), episodes.get(0).from()), "", "",
+                        words(incident, episodes.get(0), lasts));
+                }
+            }
+            cover(analysis, id.equals("H01"), verdict);
+        });
+    }
+
+    private static String words(Incident incident, Episode first, boolean lasts) {
+        if (first.isOutage()) {
+            return IncidentWords.outage(incident) + "; " + IncidentWords.summary(incident);
+        }
+        if (first.type() == Episode.Type.UNCLEAN_ELECTION) {
+            return IncidentWords.unclean(incident) + "; " + IncidentWords.trigger(incident);
+        }
+        return IncidentWords.trigger(incident) + (lasts ? "; it lasts when the log ends" : "");
+    }
+
+    /** @param needsStart whether the rule needs the state of partitions before their first record */
+    private static void cover(Analysis analysis, boolean needsStart, Verdict verdict) {
+        Coverage coverage = analysis.coverage();
+        coverage.from().ifPresent(from -> verdict.examined(Math.max(1, analysis.journal().count())));
+        List<Coverage.Hole> holes = coverage.holes().stream().filter(hole -> switch (hole.reason()) {
+            case NO_LOG -> false;
+            case DELETED_TOPICS, EARLY_HEALTH -> needsStart;
+            default -> true;
+        }).toList();
+        if (!holes.isEmpty()) {
+            verdict.undecided("not examined: " + CoverageWords.holes(holes));
+        }
+        verdict.otherwise("no copy holds a log");
+    }
+
+    private static Where where(CaptureHistory cluster, Origin at) {
+        long offset = at.offset() + (at.checkpoint() ? 1 : 0);
+        String copy = cluster.copies().stream().filter(one -> one.held().epochAt(offset).equals(OptionalInt.of(at.epoch())))
+            .map(one -> one.id().name()).findFirst().orElse("");
+        return new Where(copy, OptionalLong.of(offset), OptionalInt.of(at.epoch()), OptionalLong.of(at.timestamp()),
+            Optional.empty(), false);
+    }
+}

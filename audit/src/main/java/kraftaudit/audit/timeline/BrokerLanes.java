@@ -1,0 +1,112 @@
+package kraftaudit.audit.timeline;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import kraftaudit.audit.Locator;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Health;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Origin;
+
+/** A lane for each broker. Pictures show the brokers of incidents, and one lane for all the others. */
+public final class BrokerLanes {
+    /** Up to this many brokers each keep their lane, in the order of their ids. */
+    private static final int FEW = 6;
+    private static final int MOST_TROUBLED = 10;
+
+    private BrokerLanes() {
+    }
+
+    /**
+     * One lane that stands for many.
+     *
+     * @param lane  has the times when any of them was not online
+     * @param parts at least two
+     */
+    public record Others(Lane lane, List<Lane> parts) {
+    }
+
+    static List<Lane> of(Analysis analysis, Clock clock, String copy) {
+        Map<Integer, List<Health.BrokerPhase>> phases = new TreeMap<>();
+        analysis.health().brokers().forEach(phase -> phases.computeIfAbsent(phase.broker(), id -> new ArrayList<>()).add(phase));
+        Set<Integer> order = new LinkedHashSet<>();
+        Map<Integer, List<Episode>> trouble = new HashMap<>();
+        for (Incident incident : analysis.unplanned()) {
+            order.addAll(phases.size() > FEW ? incident.brokers() : List.of());
+            incident.of(Episode.Type.BROKER_DOWN).forEach(down -> trouble.computeIfAbsent(down.node(), id -> new ArrayList<>())
+                .add(down));
+        }
+        order.retainAll(phases.keySet());
+        order.addAll(phases.keySet());
+        return order.stream().map(id -> ClusterLanes.lane("broker " + id, clock,
+            items(phases.get(id), ClusterLanes.during(trouble.getOrDefault(id, List.of())), ClusterLanes.end(analysis), copy)))
+            .toList();
+    }
+
+    private static List<Item> items(List<Health.BrokerPhase> phases, LongPredicate inTrouble, Origin end, String copy) {
+        List<Item> items = new ArrayList<>();
+        for (int i = 0; i < phases.size(); i++) {
+            Broker.Phase phase = phases.get(i).phase();
+            Origin from = phases.get(i).from();
+            Origin until = i + 1 < phases.size() ? phases.get(i + 1).from() : end;
+            long first = ClusterLanes.offset(from);
+            if ((phase.isDown() || phase == Broker.Phase.ONLINE) && until.offset() > first) {
+                Kind kind = switch (phase) {
+                    case ONLINE -> Kind.ONLINE;
+                    case FENCED, SHUT_DOWN -> Kind.FENCED;
+                    default -> Kind.STARTING_OR_STOPPING;
+                };
+                items.add(new Item(kind, first, until.offset(), from.timestamp(), until.timestamp(), Optional.empty(),
+                    phase.name().toLowerCase(Locale.ROOT).replace('_', ' '), Locator.offset(copy, first), 1, phase.isDown()
+                    && !inTrouble.test(from.offset())));
+            }
+        }
+        return items;
+    }
+
+    static boolean isOne(Lane lane) {
+        return !lane.items().isEmpty() && switch (lane.items().get(0).kind()) {
+            case ONLINE, FENCED, STARTING_OR_STOPPING -> true;
+            default -> false;
+        };
+    }
+
+    /** The brokers that need no lane of their own; empty in a small cluster. */
+    public static Optional<Others> others(Timeline timeline) {
+        List<Lane> rest = new ArrayList<>(timeline.lanes().stream().filter(BrokerLanes::isOne).toList());
+        int all = rest.size();
+        rest.removeAll(rest.stream().filter(lane -> lane.items().stream().anyMatch(item -> item.kind() != Kind.ONLINE
+            && !item.planned())).limit(MOST_TROUBLED).toList());
+        if (all <= FEW || rest.size() < 2) {
+            return Optional.empty();
+        }
+        List<Item> items = rest.stream().flatMap(lane -> lane.items().stream().filter(item -> item.kind() != Kind.ONLINE)
+            .map(item -> new Item(item.kind(), item.offsetFrom(), item.offsetTo(), item.timestampFrom(), item.timestampTo(),
+            item.status(),
+                lane.name() + " " + item.label(), item.locator(), 1, item.planned()))).toList();
+        return Optional.of(new Others(ClusterLanes.lane(rest.size() + (rest.size() < all ? " other" : "") + " brokers",
+            timeline.clock(), items), rest));
+    }
+
+    /** The rows of a picture that cannot be unfolded. */
+    public static List<Row> foldedRows(Timeline timeline) {
+        List<Row> rows = new ArrayList<>(Row.of(timeline));
+        others(timeline).ifPresent(others -> {
+            Lane last = others.parts().get(others.parts().size() - 1);
+            rows.replaceAll(row -> row.lanes().contains(last) ? new Row(Group.CLUSTER, others.lane().row(), "",
+                List.of(others.lane())) : row);
+            rows.removeIf(row -> others.parts().contains(row.lanes().get(0)));
+        });
+        return rows;
+    }
+}

@@ -1,0 +1,59 @@
+package kraftaudit.audit.words;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import kraftaudit.replay.health.Cause;
+
+/** What began or ended episodes. */
+public final class CauseWords {
+    private CauseWords() {
+    }
+
+    /** A clause. */
+    public static String of(Cause cause) {
+        return of(cause.type(), cause.node() < 0 ? List.of() : List.of(cause.node()));
+    }
+
+    /** A clause for each type, in the order in which the types first occur. */
+    public static List<String> of(Stream<Cause> causes) {
+        Map<Cause.Type, Set<Integer>> nodes = new LinkedHashMap<>();
+        causes.forEach(cause -> nodes.computeIfAbsent(cause.type(), type -> new TreeSet<>()).add(cause.node()));
+        return nodes.entrySet().stream().map(same -> of(same.getKey(), same.getValue().stream().filter(node -> node >= 0)
+            .toList())).toList();
+    }
+
+    private static String of(Cause.Type type, List<Integer> ids) {
+        String brokers = ids.isEmpty() ? "a broker" : Names.nodes("broker", ids);
+        String were = brokers + (ids.size() > 1 ? " were" : " was");
+        String controllers = ids.isEmpty() ? "a controller" : Names.nodes("controller", ids);
+        return switch (type) {
+            case BEFORE_LOG -> ids.isEmpty() ? "the cause is in records that no copy holds" : were
+                + " down before the records that are here";
+            case GAP -> "not known, because the next records are in no copy";
+            case CONTROLLED_SHUTDOWN -> were + " shut down";
+            case FENCED -> brokers + " went down without a controlled shutdown";
+            case STOPPED -> were + " fenced while leading no partition";
+            case RESTARTED -> brokers + " restarted without a controlled shutdown";
+            case REGISTERED -> brokers + " registered";
+            case UNFENCED -> were + " unfenced";
+            case UNREGISTERED -> were + " unregistered";
+            case DIRECTORY_FAILED -> brokers + " lost a log directory";
+            case ISR_SHRANK -> brokers + " fell out of sync";
+            case ISR_GREW -> "replicas came back into sync";
+            case LEADER_LOST -> "the leader was lost";
+            case ELECTED -> were + " elected";
+            case UNCLEAN_ELECTION -> "an unclean election chose " + brokers;
+            case MIN_ISR_CHANGED -> "min.insync.replicas changed";
+            case CREATED -> "partitions were created";
+            case DELETED -> "the topic was deleted";
+            case REASSIGNED -> "replicas were reassigned";
+            case CANCELLED -> "the reassignment was cancelled";
+            case LAST_RECORD -> (ids.isEmpty() ? "the leader of the quorum" : controllers) + " stopped writing";
+            case QUORUM_LEADER -> controllers + " took over";
+        };
+    }
+}

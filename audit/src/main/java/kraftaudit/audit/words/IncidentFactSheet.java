@@ -1,0 +1,57 @@
+package kraftaudit.audit.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.state.Origin;
+
+/** All that is known about an incident, as names and values. The text, the HTML report and the window show the same. */
+public final class IncidentFactSheet {
+    private IncidentFactSheet() {
+    }
+
+    /** @param most how many topics and earlier changes are named */
+    public static List<List<String>> of(Incident incident, int most) {
+        List<List<String>> facts = new ArrayList<>();
+        Origin from = incident.from();
+        facts.add(List.of("Began", (from.checkpoint() ? "before " : "") + TimeWords.second(from.timestamp()) + ", offset "
+            + (from.offset() + (from.checkpoint() ? 1 : 0)) + ", " + switch (incident.status()) {
+                case PROVEN -> "proven committed";
+                case UNPROVEN -> "not all of it proven committed";
+                case LOST -> "LOST";
+            }));
+        reach(facts, "Offline", incident.offline(), most);
+        reach(facts, "Below min ISR", incident.belowMinIsr(), most);
+        reach(facts, "Unclean leader", incident.unclean(), most);
+        reach(facts, "Out of sync", incident.reach(Episode.Type.OUT_OF_SYNC), most);
+        reach(facts, "Moving", incident.reach(Episode.Type.REASSIGNMENT), most);
+        Reach returned = incident.reach(Episode.Type.LAST_LEADER_RETURNED);
+        if (!returned.isEmpty()) {
+            facts.add(List.of("Last leader", "returned for " + Names.count(returned.partitions(), "partition")
+                + ". Kafka marks that as unclean; only what the crash kept from reaching the disk can be lost"));
+        }
+        facts.add(incident.lasts() ? List.of("Not over", "it has lasted " + TimeWords.lasted(incident.milliseconds())
+            + " when the log ends")
+            : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + ", after "
+            + IncidentWords.duration(incident) + ": " + IncidentWords.end(incident)));
+        List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
+        if (incident.before().size() > most) {
+            before.add("and " + Names.count(incident.before().size() - most, "more change"));
+        }
+        for (int i = 0; i < before.size(); i++) {
+            facts.add(List.of(i == 0 ? "Changed" : "", before.get(i)));
+        }
+        return facts;
+    }
+
+    private static void reach(List<List<String>> facts, String name, Reach reach, int most) {
+        if (!reach.isEmpty()) {
+            facts.add(List.of(name, Names.count(reach.partitions(), "partition") + (reach.longest() == 0 ? "" : " for up to "
+                + TimeWords.lasted(reach.longest()))
+                + (reach.lasting() == 0 ? "" : ", " + Names.number(reach.lasting()) + " still at the end") + ": "
+                + Names.byTopic(reach, most)));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package kraftaudit.audit.words;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.audit.MetadataVersions;
+import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.state.Action;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
+
+/** Routine in words. It is folded, but what it did to partitions is always said. */
+public final class RoutineWords {
+    private RoutineWords() {
+    }
+
+    /** One piece of routine. */
+    static String of(Incident routine) {
+        List<String> nodes = new ArrayList<>();
+        if (!routine.of(Episode.Type.CONTROLLER_RESTART).isEmpty()) {
+            nodes.add(Names.nodes("controller", routine.nodes(Episode.Type.CONTROLLER_RESTART)));
+        }
+        if (!routine.of(Episode.Type.BROKER_DOWN).isEmpty()) {
+            nodes.add(Names.nodes("broker", routine.nodes(Episode.Type.BROKER_DOWN)));
+        }
+        String who = String.join(", and ", nodes);
+        return switch (routine.type()) {
+            case UPGRADE -> "metadata.version set to " + MetadataVersions.shown((int) routine.episodes().get(0).amount());
+            case REASSIGNMENT -> "reassignment of " + IncidentWords.partitions(routine.reach(Episode.Type.REASSIGNMENT), "")
+                + (routine.episodes().stream().allMatch(move -> move.wasEndedBy(Cause.Type.CANCELLED)) ? ", cancelled" : "");
+            case CATCH_UP -> Names.nodes("broker", routine.brokers()) + " catching up on "
+                + IncidentWords.partitions(routine.reach(Episode.Type.OUT_OF_SYNC), "");
+            case BROKER_ADDED -> who + " joined";
+            case BROKER_REMOVED -> who + " shut down and unregistered";
+            default -> noun(routine.type()) + " of " + who;
+        } + effects(List.of(routine));
+    }
+
+    /**
+     * All routine on one line; empty if there is none.
+     *
+     * @param changes see {@link Journal#changes}
+     */
+    public static Optional<String> line(List<Incident> incidents, List<Change> changes) {
+        Map<Incident.Type, List<Incident>> alike = new EnumMap<>(Incident.Type.class);
+        incidents.stream().filter(Incident::planned).forEach(one -> alike.computeIfAbsent(one.type(), type -> new ArrayList<>())
+            .add(one));
+        List<String> parts = new ArrayList<>();
+        alike.forEach((type, all) -> parts.add(counted(type, all) + effects(all)));
+        long deleted = changes.stream().filter(change -> change.entity().kind() == Kind.TOPIC
+            && change.action() == Action.DELETED).count();
+        if (deleted > 0) {
+            parts.add(Names.count(deleted, "topic") + " deleted");
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
+    }
+
+    private static String counted(Incident.Type type, List<Incident> all) {
+        return switch (type) {
+            case BROKER_ADDED, BROKER_REMOVED -> Names.count(all.stream().flatMap(one -> one.brokers().stream()).distinct()
+                .count(), "broker")
+                + (type == Incident.Type.BROKER_ADDED ? " joined" : " removed");
+            default -> Names.count(all.size(), noun(type));
+        };
+    }
+
+    private static String noun(Incident.Type type) {
+        return type == Incident.Type.CATCH_UP ? "catch-up" : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static String effects(List<Incident> all) {
+        Incident last = all.get(all.size() - 1);
+        List<Episode> offline = over(all, Episode.Type.OFFLINE);
+        List<Episode> below = over(all, Episode.Type.BELOW_MIN_ISR);
+        List<String> parts = new ArrayList<>();
+        if (!offline.isEmpty()) {
+            Reach reach = Reach.of(offline, last.until());
+            boolean single = last.type() != Incident.Type.FULL_SHUTDOWN && offline.stream().allMatch(one ->
+                one.state().replicaCount() == 1);
+            parts.add((single ? Names.count(reach.topics().size(), "topic") + " with one replica" : Names.topics(reach))
+                + " offline for up to " + TimeWords.lasted(reach.longest()));
+        }
+        if (!below.isEmpty() && last.type() != Incident.Type.FULL_SHUTDOWN) {
+            Reach reach = Reach.of(below, last.until());
+            parts.add(Names.count(reach.partitions(), "partition") + " below min ISR for up to "
+                + TimeWords.lasted(reach.longest()));
+        }
+        List<Integer> down = last.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted()
+            .toList();
+        if (last.lasts()) {
+            parts.add((down.isEmpty() ? "under way" : Names.nodes("broker", down) + " down") + " at the end");
+        }
+        return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
+    }
+
+    private static List<Episode> over(List<Incident> all, Episode.Type type) {
+        List<Episode> found = new ArrayList<>();
+        for (Incident one : all) {
+            found.addAll(one.of(type));
+        }
+        found.removeIf(episode -> episode.lasts() && type == Episode.Type.OFFLINE);
+        return found;
+    }
+}

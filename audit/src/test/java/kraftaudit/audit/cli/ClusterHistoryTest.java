@@ -1,0 +1,92 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Partitions;
+import kraftaudit.replay.state.Value;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Captures whose history is easy to get wrong. */
+class ClusterHistoryTest {
+    private static final String NIGHT = "night-of-trouble";
+
+    private static Ran run(String sample, String command) {
+        return Ran.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(Path.of(sample.equals(NIGHT) ? "../samples"
+            : "src/test/captures", sample).toString()))
+            .toArray(String[]::new));
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        no-checkpoint-at-start   | audit | 0 | offline for up to 1 min 4 s | Nothing is wrong
+        no-checkpoint-at-start   | changes --outages --name orders | 0 | ended: broker 1 unfenced | every partition
+        no-checkpoint-at-start   | changes --at 193 | 0 | deleted; no copy has its name | lost its leader
+        no-checkpoint-at-start   | state --at 134 --kind topic | 0 | orders 3 partitions | Nothing
+        unclean-without-gap      | audit | 1 | Partition t-0 got a leader that was out of sync | Nothing is wrong
+        three-days-offline       | incidents | 0 | it has lasted 3 d when the log ends | No incident
+        jbod-removed             | audit | 1 | 1 partition is offline when the log ends | always
+        checkpoints-only         | audit | 3 | Partition leaders unknown | no partition was without one
+        changes-on-both-sides    | changes --kind topic,acl | 0 | topic billing created | Nothing
+        elections                | changes --at 198 | 0 | reassignment cancelled | done
+        elections                | changes --at 201 | 0 | got the unclean leader 3 | again
+        settings-and-acls        | changes --outages | 0 | 1 is assumed | fewer replicas in sync
+        settings-and-acls        | changes --kind config --name orders | 0 | log.retention.ms set to 60000 | reporter
+        cluster-id-not-persisted | audit | 0 | with a note, M15 | BROKEN
+        deleted-segments         | audit | 0 | Nothing is wrong | iolation
+        migrated-quota           | audit | 0 | Nothing is wrong | C11
+        foreign-record-at-key-30 | audit | 0 | F08 | F07
+        """)
+    void saysWhatHappened(String find, String command, int code, String said, String notSaid) {
+        Ran ran = run(find, command);
+        assertTrue(ran.flat().contains(said) && !ran.flat().contains(notSaid), ran.out());
+        assertEquals(code, ran.code(), ran.out());
+    }
+
+    @Test
+    void aReplicaThatFlapsIsOneOutage() throws Exception {
+        assertEquals(1, run("isr-flap", "changes --outages --format csv").csv().size());
+    }
+
+    @Test
+    void aKilledBrokerWasOnlineBefore() throws Exception {
+        assertEquals(List.of("online", "fenced"), run("brokers-before-the-log", "timeline --format csv").csv().stream()
+            .filter(row -> row.get("lane").equals("broker 13")).map(row -> row.get("label")).limit(2).toList());
+    }
+
+    /** Its about.md has the offsets. Three of the four unclean leaders were the last leader returning. */
+    @Test
+    void theNightIsOneIncidentAndItsEndAnother() throws Exception {
+        assertEquals(List.of("UNCLEAN_ELECTION PROVEN 12;13 4 15 1 3", "PARTITIONS_OFFLINE UNPROVEN 11;12;13 21 0 0 0"),
+            run(NIGHT, "incidents --format csv").csv().stream().filter(row -> row.get("planned").equals("false"))
+                .map(row -> Stream.of("kind", "status", "brokers", "partitions_offline", "partitions_below_min_isr",
+                "unclean_leaders", "last_leaders_returned")
+                    .map(row::get).collect(Collectors.joining(" "))).toList());
+        assertEquals(1, run(NIGHT, "incidents --format csv --until 09:10 --topic drafts").csv().size());
+    }
+
+    @Test
+    void aChangeKeepsItsValues() throws Exception {
+        try (KraftAudit capture = KraftAudit.read(Samples.folder(NIGHT))) {
+            List<Change> kept = new ArrayList<>();
+            List<Value> leaders = new ArrayList<>();
+            capture.changes(capture.clusters().get(0), Moment.parse("0"), Moment.END, logged -> {
+                kept.add(logged.change());
+                leaders.add(logged.change().entity().value(Partitions.LEADER));
+            });
+            assertEquals(284, kept.size());
+            assertEquals(leaders, kept.stream().map(change -> change.entity().value(Partitions.LEADER)).toList());
+        }
+    }
+}

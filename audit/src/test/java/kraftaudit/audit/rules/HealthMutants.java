@@ -1,0 +1,69 @@
+package kraftaudit.audit.rules;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+import kraftaudit.audit.WrittenCapture;
+import kraftaudit.written.Batches;
+import kraftaudit.written.Control;
+import kraftaudit.written.DataValues;
+import kraftaudit.written.WrittenLog;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
+
+/** Mutants for the H rules. A record takes one second. */
+final class HealthMutants {
+    private static final Uuid TOPIC = new Uuid(7, 7);
+    private static final String RUNNING = "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; begin + mv 21 + end; "
+        + "broker 11 epoch 6; broker 12 epoch 7; broker 13 epoch 8; unfence 11 epoch 6; unfence 12 epoch 7; unfence 13 epoch 8; "
+        + WrittenCapture.record(DataValues.topic("orders", TOPIC)) + " + "
+        + WrittenCapture.record(DataValues.of(new PartitionRecord()
+            .setTopicId(TOPIC).setPartitionId(0).setReplicas(List.of(11, 12)).setIsr(List.of(11, 12)).setLeader(11), 0))
+            + "; noop 9; ";
+    private static final String LAGS = change(record -> record.setIsr(List.of(11)));
+    private static final String HANDS_OVER = change(record -> record.setIsr(List.of(12)).setLeader(12));
+    private static final String MOVES = change(record -> record.setReplicas(List.of(11, 12, 13)).setAddingReplicas(List.of(13)));
+    private static final String TWO_DISKS = WrittenCapture.record(DataValues.logDirectories(13, 8, new Uuid(2013, 1),
+        new Uuid(2013, 2))) + "; ";
+
+    static final List<Mutant> ALL = List.of(
+        mutant("H01", "no leader for a while", change(record -> record.setLeader(12)),
+            change(record -> record.setLeader(-1)) + "noop 30; " + change(record -> record.setLeader(12))),
+        mutant("H02", "a leader from outside the ISR", LAGS, LAGS + change(record -> record.setLeader(12).setIsr(List.of(12)))),
+        mutant("H03", "fenced without a controlled shutdown", "shutdown 11 epoch 6 + " + HANDS_OVER, "fence 11 epoch 6 + "
+        + HANDS_OVER),
+        mutant("H03", "fenced and back without a restart", "fence 13 epoch 8", "fence 13 epoch 8; unfence 13 epoch 8"),
+        mutant("H03", "shut down and not back", "shutdown 13 epoch 8; noop 500", "shutdown 13 epoch 8; noop 700"),
+        mutant("H04", "one of two directories is left", TWO_DISKS, TWO_DISKS + "dirs 13 epoch 8"),
+        mutant("H05", "out of sync for more than ten minutes", LAGS + "noop 500", LAGS + "noop 700"),
+        mutant("H06", "a move to a broker that is down", MOVES, "shutdown 13 epoch 8; " + MOVES),
+        new Mutant("H07", "half a minute between two leaders", nextLeaderAfter(3), nextLeaderAfter(30)),
+        new Mutant("H08", "a voter ends two minutes early", voterBehindBy(3), voterBehindBy(120)));
+
+    private HealthMutants() {
+    }
+
+    private static Mutant mutant(String rule, String name, String accepted, String rejected) {
+        return new Mutant(rule, name, WrittenCapture.one(RUNNING + accepted), WrittenCapture.one(RUNNING + rejected));
+    }
+
+    private static String change(UnaryOperator<PartitionChangeRecord> fields) {
+        return WrittenCapture.record(DataValues.of(fields.apply(new PartitionChangeRecord().setTopicId(TOPIC).setPartitionId(0)),
+            0)) + "; ";
+    }
+
+    private static WrittenCapture nextLeaderAfter(int seconds) {
+        WrittenLog log = WrittenLog.of(RUNNING);
+        byte[] elected = Batches.control(log.endOffset(), 2, WrittenLog.START + 1000 * (log.endOffset() + seconds - 1),
+            Control.leaderChange(1, List.of(1, 2, 3), List.of(1, 2)));
+        return WrittenCapture.of(WrittenCapture.appended(WrittenCapture.node(log, 1, 1), elected).quorumState(1, 2)
+            .leaderEpochs(List.of(new long[] {1, 0}, new long[] {2, log.endOffset()})));
+    }
+
+    private static WrittenCapture voterBehindBy(int seconds) {
+        WrittenLog log = WrittenLog.of(RUNNING);
+        WrittenLog longer = log.then("noop " + seconds);
+        return WrittenCapture.of(WrittenCapture.node(longer, 1, 1), WrittenCapture.node(longer, 2, 1), WrittenCapture.node(log, 3,
+            1));
+    }
+}

@@ -1,0 +1,56 @@
+package kraftaudit.history;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import kraftaudit.production.Production;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A quick slice of {@link HistoryCampaign}. */
+class HistorySliceTest {
+    private static final int HISTORIES = 150;
+
+    @TempDir
+    private Path folder;
+
+    private Map<String, Long> histories(Canary canary) throws Exception {
+        Map<String, Long> figures = new TreeMap<>();
+        for (int seed = 1; seed <= HISTORIES; seed++) {
+            HistoryCampaign.history(seed, canary, folder.resolve("seed-" + seed), figures);
+        }
+        return figures;
+    }
+
+    @Test
+    void everyAnswerIsEqualOrUnknownAndMostAreKnown() throws Exception {
+        Map<String, Long> figures = histories(Canary.NONE);
+        assertTrue(figures.get("values equal") > 5 * figures.get("values unknown"), figures::toString);
+        assertTrue(figures.get("troubles equal") > 3 * figures.get("troubles unknown"), figures::toString);
+        assertTrue(figures.get("unclean elections equal") > 100 && figures.get("checkpoints compared") > 200, figures::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void aPlantedFaultIsCaught(Canary canary) {
+        assertThrows(AssertionError.class, () -> histories(canary));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "11, true", "13, true", "16, true", "1, false", "2, false"})
+    void plantedIncidentsComeWorstFirstAndRoutineIsNone(int seed, boolean planted) throws Exception {
+        PlantedWeek.judge(seed, planted, folder);
+    }
+
+    @Test
+    void aWeekAgreesWithItsTruth() throws Exception {
+        Production.main(folder.resolve("week").toString(), "small");
+        WeekJudge.judge(folder.resolve("week"));
+    }
+}
