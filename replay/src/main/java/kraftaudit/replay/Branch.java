@@ -3,6 +3,7 @@ package kraftaudit.replay;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 
@@ -18,13 +19,16 @@ public final class Branch {
     private final List<VoterSpan> spans;
     private final StaticVoters staticVoters;
     private final List<Long> contradictions;
+    private final List<BranchRecords> parts;
     private final ProofIndex index;
     private final long provenEnd;
     private final long exposedEnd;
     private final long usurped;
 
     Branch(HeldOffsets held, LogState state, List<String> copies, List<String> holders, OptionalLong forkOffset, boolean apart,
-        List<Proof> proofs, List<VoterSpan> spans, StaticVoters staticVoters, List<Long> contradictions) {
+        List<Proof> proofs, List<VoterSpan> spans, StaticVoters staticVoters, List<Long> contradictions,
+        List<BranchRecords> parts) {
+        this.parts = List.copyOf(parts);
         this.held = held;
         this.state = state;
         this.copies = List.copyOf(copies);
@@ -35,7 +39,7 @@ public final class Branch {
         this.spans = List.copyOf(spans);
         this.staticVoters = staticVoters;
         this.contradictions = List.copyOf(contradictions);
-        this.index = new ProofIndex(held, proofs, contradictions);
+        this.index = new ProofIndex(held, proofs, Stream.concat(contradictions.stream(), looseEnds().stream()).toList());
         this.provenEnd = proofs.stream().mapToLong(Proof::endOffset).max().orElse(0);
         this.exposedEnd = proofs.stream().filter(p -> p.kind().exposed()).mapToLong(Proof::endOffset).max().orElse(0);
         this.usurped = MinorityLeader.last(state).map(leader -> leader.at().event().at().offset()).orElse(Long.MAX_VALUE);
@@ -124,6 +128,19 @@ public final class Branch {
      */
     public List<Long> contradictions() {
         return contradictions;
+    }
+
+    /**
+     * Where earlier captures end before a gap in which the leader changed, ascending. Their last records can have been lost in
+     * the gap, so no proof above such an end covers a record below it.
+     */
+    public List<Long> looseEnds() {
+        return parts.stream().skip(1).map(part -> part.held().endOffset()).sorted().toList();
+    }
+
+    /** The stretches between the loose ends, newest first. Proofs are found for each on its own. */
+    List<BranchRecords> parts() {
+        return parts;
     }
 
     /** Exclusive end of the records that a leader provably exposed as committed, 0 if there are none. */

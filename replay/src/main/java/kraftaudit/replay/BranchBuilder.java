@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
 
 /** Builds the history of a cluster: its branches, each with its proofs and voters. */
 final class BranchBuilder {
@@ -24,15 +25,43 @@ final class BranchBuilder {
             if (branches.size() == 1 && !conflict) {
                 here = ProofFinder.with(here, checkpointsAhead(branch, here, proofs));
             }
-            List<String> on = branch.on().stream().map(r -> r.id().name()).toList();
-            bare.add(new Branch(branch.held(), branch.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(here),
-                List.of(), StaticVoterFinder.of(branch, options), branch.contradictions()));
+            bare.add(bare(branch, here, StaticVoterFinder.of(branch, options), List.of(branch)));
         }
         bare.sort(Comparator.<Branch>comparingInt(b -> b.proofs().stream().mapToInt(p -> p.epoch().orElse(-1)).max().orElse(-1))
             .reversed()
             .thenComparing(Comparator.comparingLong(Branch::provenEnd).reversed()));
+        if (!conflict && bare.size() > 1 && new Series(copies).hasSeveralTimes()) {
+            joinAcrossGaps(bare, copies, options);
+        }
         CaptureHistory half = new CaptureHistory(clusterIds, copies, bare, others, conflict, tiedByIdOnly, options);
         return new CaptureHistory(clusterIds, copies, withSpans(half), others, conflict, tiedByIdOnly, options);
+    }
+
+    private static Branch bare(BranchRecords records, List<Proof> proofs, StaticVoters fixed, List<BranchRecords> parts) {
+        List<String> on = records.on().stream().map(r -> r.id().name()).toList();
+        return new Branch(records.held(), records.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(proofs),
+            List.of(), fixed, records.contradictions(), parts);
+    }
+
+    /** Makes the captures before a gap a part of the main branch. Each record keeps the status that it has without that. */
+    private static void joinAcrossGaps(List<Branch> ranked, List<CopyHistory> copies, ReplayOptions options) {
+        List<Branch> chain = new ArrayList<>(ranked.subList(0, 1));
+        for (Branch branch : ranked) {
+            HeldOffsets before = branch.held();
+            HeldOffsets after = chain.get(chain.size() - 1).held();
+            if (!before.isEmpty() && before.endOffset() < after.startOffset()
+                && before.lastEpoch().getAsInt() < after.ranges().get(0).epoch()
+                && ranked.stream().noneMatch(other -> other.excludes(before.endOffset() - 1, before.lastEpoch().getAsInt()))) {
+                chain.add(branch);
+            }
+        }
+        if (chain.size() > 1) {
+            List<BranchRecords> parts = chain.stream().flatMap(branch -> branch.parts().stream()).toList();
+            BranchRecords joined = BranchFinder.joined(parts, copies);
+            ranked.removeAll(chain);
+            ranked.add(0, bare(joined, chain.stream().flatMap(branch -> branch.proofs().stream()).toList(),
+                StaticVoterFinder.of(joined, options), parts));
+        }
     }
 
     /** There is one committed history. So if all records of a branch are proven, every later checkpoint continues it. */
@@ -49,9 +78,15 @@ final class BranchBuilder {
             long end = Math.max(branch.held().endOffset(), newestCheckpoint(half, branch));
             boolean ownStaticSet = fork.isPresent() && !branch.staticVoters().ids().equals(branches.get(0).staticVoters().ids());
             List<VoterSpan> spans = VoterSpans.of(half, branch, fork.orElse(-1), end, ownStaticSet);
+            if (fork.isEmpty() && !half.conflict()) {
+                for (Branch other : half.branches().subList(1, half.branches().size())) {
+                    spans = ProvenVoters.filledIn(spans, other,
+                        VoterSpans.of(half, other, -1, Math.max(other.held().endOffset(), newestCheckpoint(half, other)), false));
+                }
+            }
             branches.add(new Branch(branch.held(), branch.state(), branch.copies(), holders(half, branch, fork), fork,
                 fork.isPresent() && !parts(branch, branches), branch.proofs(), spans, branch.staticVoters(),
-                branch.contradictions()));
+                branch.contradictions(), branch.parts()));
         }
         return branches;
     }

@@ -70,9 +70,14 @@ final class BranchFinder {
 
     /** The branches that a history was made from, in their original order. */
     static List<BranchRecords> of(CaptureHistory history) {
-        return history.branches().stream().map(branch -> new BranchRecords(branch.held(),
-            branch.copies().stream().map(name -> history.copy(name).orElseThrow()).toList(), branch.state(),
-            branch.contradictions())).sorted(Comparator.comparing(branch -> branch.on().get(0), LONGEST_FIRST)).toList();
+        return history.branches().stream().flatMap(branch -> branch.parts().stream())
+            .sorted(Comparator.comparing(branch -> branch.on().get(0), LONGEST_FIRST)).toList();
+    }
+
+    /** The records of several stretches of one history, given newest first. */
+    static BranchRecords joined(List<BranchRecords> parts, List<CopyHistory> all) {
+        return records(parts.stream().map(BranchRecords::held).reduce(BranchFinder::join).orElseThrow(),
+            parts.stream().flatMap(part -> part.on().stream()).distinct().toList(), all, parts.get(0).clusterIdKey());
     }
 
     /** If no node was ever started, the voters from formatting are all that is known, provided that all copies agree on them. */
@@ -84,8 +89,7 @@ final class BranchFinder {
         }
         HeldOffsets nothing = new HeldOffsets(List.of(), OptionalLong.empty());
         return Optional.of(new BranchRecords(nothing, copies,
-            StateBuilder.build(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)), clusterIdKey),
-            List.of()));
+            StateBuilder.build(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)), clusterIdKey), List.of(), clusterIdKey));
     }
 
     /**
@@ -143,7 +147,7 @@ final class BranchFinder {
         List<CheckpointFacts> checkpoints = on.stream().flatMap(r -> r.checkpoints().stream()).toList();
         return new BranchRecords(held, List.copyOf(on),
             StateBuilder.build(held, events, checkpoints, bootstrap(events, all), clusterIdKey),
-            Contradictions.of(held, on, all));
+            Contradictions.of(held, on, all), clusterIdKey);
     }
 
     /** The events of several copies, each from the first one that holds it. */

@@ -15,8 +15,9 @@ import kraftaudit.replay.copy.LogState;
  * @param on             the copies whose whole log is on the branch, longest first
  * @param state          the state that their events produce, each from the first of these copies that holds it
  * @param contradictions exclusive ends of the offsets that do not belong to the records above them, in order
+ * @param clusterIdKey   api key of the profile
  */
-record BranchRecords(HeldOffsets held, List<CopyHistory> on, LogState state, List<Long> contradictions) {
+record BranchRecords(HeldOffsets held, List<CopyHistory> on, LogState state, List<Long> contradictions, int clusterIdKey) {
     LogEvents events() {
         return state.events();
     }

@@ -49,6 +49,11 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
         return copies.stream().filter(r -> r.id().name().equals(name)).findFirst();
     }
 
+    /** Which copies are the newest of their nodes. Each call sorts them again. */
+    public Series series() {
+        return new Series(copies);
+    }
+
     /** The main branch. */
     public Optional<Branch> main() {
         return branches.stream().findFirst();

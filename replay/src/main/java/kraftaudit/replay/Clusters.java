@@ -3,7 +3,9 @@ package kraftaudit.replay;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Region;
 import kraftaudit.reader.batch.Run;
@@ -283,16 +286,31 @@ final class Clusters {
      */
     static List<CopyId> names(List<DirectoryScan> copies, List<DirectoryScan> all) {
         List<CopyId> names = new ArrayList<>();
+        Map<String, String> tags = tags(copies, all);
         for (DirectoryScan copy : copies) {
             OptionalInt nodeId = nodeId(copy);
             boolean claimedTwice = all.stream().filter(other -> nodeId(other).equals(nodeId)).count() > 1;
             String label = copy.directory().label();
-            String name = nodeId.isEmpty() ? label : claimedTwice ? "node" + nodeId.getAsInt() + "@" + label
-                : "node" + nodeId.getAsInt();
+            String name = nodeId.isEmpty() ? label
+                : "node" + nodeId.getAsInt() + (claimedTwice ? "@" + tags.getOrDefault(label, label) : "");
             names.add(new CopyId(name, label, nodeId,
                 copy.metaProperties().flatMap(f -> f.value()).flatMap(MetaProperties::directoryId), clusterId(copy)));
         }
         return names;
+    }
+
+    /** Short forms for the labels of the nodes that one cluster has several copies of. */
+    private static Map<String, String> tags(List<DirectoryScan> copies, List<DirectoryScan> all) {
+        Map<String, String> tags = new HashMap<>();
+        copies.stream().collect(Collectors.groupingBy(Clusters::nodeId, Collectors.counting())).forEach((node, count) -> {
+            if (count > 1) {
+                List<String> labels = all.stream().filter(one -> nodeId(one).equals(node)).map(one -> one.directory().label())
+                    .toList();
+                Iterator<String> shortened = Labels.shortened(labels).iterator();
+                labels.forEach(label -> tags.put(label, shortened.next()));
+            }
+        });
+        return tags;
     }
 
     /** All cluster ids, sorted, without duplicates. */

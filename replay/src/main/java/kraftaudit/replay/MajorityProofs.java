@@ -1,6 +1,7 @@
 package kraftaudit.replay;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.TreeSet;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
@@ -109,20 +109,19 @@ final class MajorityProofs {
         return copy.scan().copyNotes().flatMap(FileReading::value).filter(CopyNotes::logBeforeQuorumState).isPresent();
     }
 
-    /**
-     * What a voter's copy holds of this branch, if the voter has not left the epoch. If it has several copies, the weakest
-     * counts.
-     */
+    /** The most that a voter held of this branch before it left the epoch. What it did later takes nothing back. */
     private Optional<Held> holder(Voter voter, int epoch) {
-        List<CopyHistory> copies = quorum.copiesOf(voter);
-        // A quorum-state older than its own log was copied first, or put back. It does not show that the voter stayed in the
-        // epoch.
-        if (copies.isEmpty() || copies.stream()
-            .anyMatch(c -> Quorum.quorumState(c).map(QuorumState::leaderEpoch).orElse(-1) != epoch
-            || c.held().lastEpoch().orElse(-1) > epoch)) {
-            return Optional.empty();
-        }
-        return copies.stream().map(c -> new Held(c, quorum.heldEnd(c))).min((a, b) -> Long.compare(a.endOffset(), b.endOffset()));
+        return quorum.copiesOf(voter).stream().filter(copy -> stayedIn(copy, epoch)).map(c -> new Held(c, quorum.heldEnd(c)))
+            .max(Comparator.comparingLong(Held::endOffset));
+    }
+
+    /**
+     * A quorum-state older than its own log was copied first, or put back. One without a leader was written anew: a node that
+     * finds no such file goes back to the epoch of its last record, whereas one that stayed there knows who sent that record.
+     */
+    private static boolean stayedIn(CopyHistory copy, int epoch) {
+        return copy.held().lastEpoch().orElse(-1) <= epoch
+            && Quorum.quorumState(copy).filter(state -> state.leaderEpoch() == epoch && state.leaderId().isPresent()).isPresent();
     }
 
     private List<Electorate> electorates() {

@@ -38,12 +38,21 @@ final class ProofFinder {
             }
         }
         proofs.addAll(ofCopies);
+        proofs.addAll(ofEachCapture(copies, branches, options));
         // A leader that was cut off can append two queued voter changes, of which neither is committed.
         ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT, ProofKind.LATER_CHANGE));
         boolean conflict = ProofReach.conflict(proofs);
         options.highWatermark().flatMap(h -> operator(h, branches))
             .filter(p -> conflict || !ProofReach.conflict(with(proofs, List.of(p)))).ifPresent(proofs::add);
         return proofs;
+    }
+
+    /** What a quorum could no longer lose at one time stays committed, whatever its voters are and hold at another. */
+    private static List<Proof> ofEachCapture(List<CopyHistory> copies, List<BranchRecords> branches, ReplayOptions options) {
+        ReplayOptions own = new ReplayOptions(options.stopped(), Optional.empty(), options.staticVoters());
+        return branches.isEmpty() ? List.of() : new Series(copies).captures().stream()
+            .flatMap(capture -> proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()), own).stream())
+            .filter(proof -> !proof.kind().exposed()).toList();
     }
 
     static List<Proof> with(List<Proof> proofs, List<Proof> more) {

@@ -1,6 +1,9 @@
 package kraftaudit.simulation;
 
 import java.io.PrintStream;
+import java.util.List;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.replay.CaptureHistory;
 
 /**
  * Runs histories with consecutive seeds, audits their captures and compares the answers with the truth.
@@ -64,13 +67,18 @@ public final class Campaign {
         if (!broken.isEmpty()) {
             if (history.strained() || history.cluster.truth.isApart() || history.cluster.truth.isMisread()) {
                 figures.note("strained: histories whose quorum broke");
+            } else if (history.cluster.truth.isForgotten()) {
+                figures.note("strained: histories whose quorum broke after quorum-state was deleted");
             } else {
                 figures.fault(history.seed, "seed " + history.seed + ": the simulation itself is unsafe: " + broken);
             }
         }
         for (Copies capture : history.captures) {
             try {
-                new Verdict(history, capture, figures).on(pipe.replay(capture));
+                List<DirectoryScan> scans = pipe.read(capture);
+                List<CaptureHistory> answers = pipe.replay(scans, capture.stopped());
+                new Verdict(history, capture, figures).on(answers);
+                new MoreEvidence(history, capture, figures, answers.get(0)).check(pipe, scans);
             } catch (RuntimeException thrown) {
                 figures.fault(history.seed, "seed " + history.seed + ", capture " + history.captures.indexOf(capture) + ": "
                     + thrown);

@@ -24,12 +24,15 @@ final class Cluster {
     final Optional<List<String>> account;
     /** How often each thing happened. This shows that a campaign covers all of them. */
     final Map<String, Long> counts = new TreeMap<>();
+    /** Whether quorum-state is deleted before every start, as the start script of Strimzi does. */
+    final boolean deletesQuorumState;
     int step;
     long incarnations;
 
     Cluster(long seed, boolean telling) {
         random = new Random(seed * 0x9E3779B97F4A7C15L + 17);
         world = World.draw(random);
+        deletesQuorumState = seed % 10 == 8;
         account = telling ? Optional.of(new ArrayList<>()) : Optional.empty();
         List<Voters.Member> initial = IntStream.rangeClosed(1, world.controllers())
                 .mapToObj(id -> new Voters.Member(id, world.dynamic() ? 1 : 0, 0)).toList();

@@ -25,6 +25,8 @@ final class Copies {
 
     final Kind kind;
     final List<NodeCopy> nodes = new ArrayList<>();
+    /** The captures that it consists of, oldest first; empty if it is of one time. */
+    final List<Copies> times = new ArrayList<>();
     /** The step at which the last file was copied. */
     int taken;
     /** Logs and voter sets of all controllers at that step, copied or not. */
@@ -81,7 +83,15 @@ final class Copies {
     }
 
     boolean stopped() {
-        return kind == Kind.ALL_STOPPED || kind == Kind.SOME_STOPPED;
+        return kind == Kind.ALL_STOPPED || kind == Kind.SOME_STOPPED
+            || kind == Kind.TWO_TIMES && times.stream().allMatch(time -> time.kind == Kind.ALL_STOPPED);
+    }
+
+    /** The folder of a copy. Captures of several times have a folder each. */
+    String label(int index) {
+        NodeCopy copy = nodes.get(index);
+        return times.stream().filter(time -> time.nodes.contains(copy)).map(time -> "time" + times.indexOf(time) + "/")
+            .findFirst().orElse("") + index + "-node" + copy.node.id;
     }
 
     /** Whether it has every disk that a controller ever had, and all nodes were stopped. */
@@ -94,6 +104,9 @@ final class Copies {
         Copies both = new Copies(Kind.TWO_TIMES, List.of());
         both.nodes.addAll(earlier.nodes);
         both.nodes.addAll(nodes);
+        for (Copies part : List.of(earlier, this)) {
+            both.times.addAll(part.times.isEmpty() ? List.of(part) : part.times);
+        }
         both.taken = taken;
         both.all = all;
         return both;

@@ -3,9 +3,9 @@ package kraftaudit.simulation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Map;
 
 /** Crashes, restarts, checkpoints, log starts and replaced disks. */
 final class Disks {
@@ -102,8 +102,24 @@ final class Disks {
         if (!node.controller) {
             node.broker = new Broker(++cluster.incarnations);
         }
+        if (cluster.deletesQuorumState) {
+            deleteQuorumState(node);
+        }
         node.role = node.leader == node.id ? Node.Role.RESIGNED : node.leader >= 0 ? Node.Role.FOLLOWER : Node.Role.UNATTACHED;
         cluster.tell(node + " restarts");
+    }
+
+    /** Without the file, Kafka starts in the epoch of its last record, with no leader and no vote. */
+    private void deleteQuorumState(Node node) {
+        int last = node.log.lineage().lastEpoch();
+        if (node.controller && node.epoch > 0) {
+            cluster.truth.forgets();
+        }
+        cluster.count(node.epoch > last ? "starts without quorum-state, in an older epoch" : "starts without quorum-state");
+        node.epoch = last;
+        node.leader = -1;
+        node.voted = -1;
+        node.votedGeneration = 0;
     }
 
     /** Begins a checkpoint of what is consumed: it must be committed, end with a batch, and be outside any transaction. */

@@ -3,7 +3,6 @@ package kraftaudit.simulation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-
 import kraftaudit.replay.Assumption;
 
 /** Compares claims about a capture with the truth of its history, after the history has ended. */
@@ -67,6 +66,12 @@ final class Judge {
         if (history.cluster.truth.isMisread()
             && (claim.assumptions().contains(Assumption.LATEST_VOTERS) || !history.cluster.truth.broken().isEmpty())) {
             return Optional.of("nodes that had truncated acted on older voters than their logs held");
+        }
+        if (history.cluster.truth.isForgotten() && claim.assumptions().contains(Assumption.QUORUM_STATE_KEPT)) {
+            return Optional.of("quorum-state deleted, which " + claim.kind() + " assumes not to happen");
+        }
+        if (history.cluster.truth.isForgotten() && !history.cluster.truth.broken().isEmpty()) {
+            return Optional.of("deleted quorum-state broke the quorum");
         }
         if (noQueue && claim.kind().equals("LATER_CHANGE") && restsOnRace(claim)) {
             return Optional.of("voter change queued behind another, without a trace");

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.Reader;
-import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
@@ -47,11 +47,13 @@ final class Pipe implements AutoCloseable {
      * What the product says about a capture. There are several histories if it considers the copies to be of several
      * clusters.
      */
-    List<CaptureHistory> replay(Copies capture) {
+    List<CaptureHistory> replay(List<DirectoryScan> scans, boolean stopped) {
+        return Replay.replay(scans, profile, new ReplayOptions(stopped, Optional.empty(), List.of()));
+    }
+
+    List<DirectoryScan> read(Copies capture) {
         try {
-            Capture found = CaptureFinder.find(List.of(write(capture)));
-            return Replay.replay(Reader.read(found, schemas, profile, 1), profile,
-                    new ReplayOptions(capture.stopped(), Optional.empty(), List.of()));
+            return Reader.read(CaptureFinder.find(List.of(write(capture))), schemas, profile, 1);
         } catch (NothingFound nothing) {
             throw new IllegalStateException(nothing);
         }
@@ -61,7 +63,7 @@ final class Pipe implements AutoCloseable {
     Path write(Copies capture) {
         clean();
         for (int i = 0; i < capture.nodes.size(); i++) {
-            capture.nodes.get(i).directory().write(folder.resolve(i + "-node" + capture.nodes.get(i).node.id));
+            capture.nodes.get(i).directory().write(folder.resolve(capture.label(i)));
         }
         return folder;
     }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import kraftaudit.replay.Assumption;
 
 /**
@@ -128,7 +127,8 @@ final class Rules {
             Optional<Voters> next = Optional.ofNullable(log.voters().higherEntry(offset)).map(Map.Entry::getValue)
                     .filter(n -> set.map(s -> s.fixed() || s.oneStepTo(n)).orElse(false));
             if (held(set, offset, epoch) || held(next, offset, epoch)) {
-                claim("MAJORITY", true, log.lineage(), offset, Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS);
+                claim("MAJORITY", true, log.lineage(), offset, Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS,
+                    Assumption.QUORUM_STATE_KEPT);
                 return;
             }
         }
@@ -136,7 +136,7 @@ final class Rules {
 
     private boolean held(Optional<Voters> set, long offset, int epoch) {
         return set.filter(s -> !s.members().isEmpty() && s.majority(m -> !capture.copiesOf(m, s.fixed()).isEmpty()
-                && capture.copiesOf(m, s.fixed()).stream().allMatch(c -> c.log.lineage().has(offset, epoch) && c.epoch == epoch)))
+                && capture.copiesOf(m, s.fixed()).stream().anyMatch(c -> c.log.lineage().has(offset, epoch) && c.epoch == epoch)))
                 .isPresent();
     }
 }

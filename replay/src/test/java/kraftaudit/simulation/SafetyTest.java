@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
-
 import org.junit.jupiter.api.Test;
 
 /** The simulated protocol keeps its promises, and the sound rules are true in it. Without this, it could not judge any claims. */
@@ -14,7 +13,8 @@ class SafetyTest {
         for (long seed = 1; seed <= 1000; seed++) {
             Simulation history = new Simulation(seed, false);
             history.run();
-            if (!history.strained() && !history.cluster.truth.isApart() && !history.cluster.truth.isMisread()) {
+            if (!history.strained() && !history.cluster.truth.isApart() && !history.cluster.truth.isMisread()
+                && !history.cluster.truth.isForgotten()) {
                 assertEquals("", history.cluster.truth.broken(), "seed " + seed);
             }
             for (Copies capture : history.captures.stream().filter(c -> !c.patched()).toList()) {

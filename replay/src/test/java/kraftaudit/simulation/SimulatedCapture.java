@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-
 import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
 
@@ -45,7 +44,7 @@ public final class SimulatedCapture {
     private static boolean isLegal(Simulation history) {
         Truth truth = history.cluster.truth;
         return truth.broken().isEmpty() && !truth.isExposedLost() && !history.strained() && !truth.isMisread()
-            && !truth.isMiswritten();
+            && !truth.isMiswritten() && !history.cluster.deletesQuorumState;
     }
 
     /**
@@ -175,7 +174,7 @@ public final class SimulatedCapture {
     }
 
     private NodeCopy copy(String label) {
-        return capture.nodes.get(Integer.parseInt(label.substring(0, label.indexOf('-'))));
+        return capture.nodes.get(Integer.parseInt(label.substring(label.indexOf('/') + 1, label.indexOf('-'))));
     }
 
     private Lineage lineage(String label) {

@@ -43,6 +43,11 @@ final class Simulation {
         while (cluster.step < cluster.world.steps() && cluster.truth.broken().isEmpty()) {
             step();
         }
+        // Far apart, so that retention can have left a gap between them.
+        List<Copies> single = captures.stream().filter(capture -> capture.times.isEmpty()).toList();
+        if (single.size() > 2) {
+            captures.add(single.get(single.size() - 1).with(single.get(0)));
+        }
     }
 
     void step() {

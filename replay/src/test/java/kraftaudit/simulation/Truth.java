@@ -26,6 +26,7 @@ final class Truth {
     private boolean apart;
     private boolean misread;
     private boolean miswritten;
+    private boolean forgotten;
     private boolean exposedLost;
     private final TreeMap<Integer, Addable> addable = new TreeMap<>();
     private final TreeMap<Integer, Addable> addableNext = new TreeMap<>();
@@ -164,6 +165,15 @@ final class Truth {
     /** A node asks for votes, counts fetches or changes the voters with an older set than its log holds. */
     void misread() {
         misread = true;
+    }
+
+    /** A controller loses its epoch and its vote. It can then vote twice, or follow a leader that it helped to replace. */
+    void forgets() {
+        forgotten = true;
+    }
+
+    boolean isForgotten() {
+        return forgotten;
     }
 
     boolean isMisread() {

@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.written.WrittenVoter;
 
 /** Compares the product's answer about a capture with the truth: every proof, every record's status, every proven voter set. */
@@ -43,14 +42,22 @@ final class Verdict {
                     fault("a quorum that did not split has proofs that exclude each other");
                 }
             }
+            boolean strained = strainedProof(answer);
             for (Branch branch : answer.branches()) {
+                branch.looseEnds().forEach(end -> figures.note("gaps with a change of leader inside one branch"));
                 branch.proofs().forEach(proof -> proof(branch, proof));
-                if (!strainedProof(answer)) {
-                    branch.spans().forEach(this::span);
+                if (!strained) {
+                    for (VoterSpan span : branch.spans()) {
+                        span(span, span.from());
+                        long last = MoreEvidence.lastProven(branch, span);
+                        if (last > span.from()) {
+                            span(span, last);
+                        }
+                    }
                 }
                 provenEnd = Math.max(provenEnd, branch.provenEnd());
             }
-            capture.nodes.forEach(copy -> statuses(answer, copy));
+            capture.nodes.forEach(copy -> statuses(answer, copy, strained));
         }
         if (capture.patched()) {
             figures.note("captures with segments of two times");
@@ -88,7 +95,7 @@ final class Verdict {
                 excuse -> figures.note("strained: " + excuse), () -> fault(fault)));
     }
 
-    private void statuses(CaptureHistory answer, NodeCopy copy) {
+    private void statuses(CaptureHistory answer, NodeCopy copy, boolean strained) {
         for (Batch batch : copy.batches()) {
             for (long offset = batch.base; offset < batch.end(); offset++) {
                 Status status = answer.status(offset, batch.epoch);
@@ -96,10 +103,10 @@ final class Verdict {
                 if (status == Status.PROVEN) {
                     Claim claim = new Claim("a proof below its end", true, offset, batch.epoch);
                     if (!judge.exposed(claim) && !judge.permanent(offset, batch.epoch) && judge.excuse(claim).isEmpty()
-                        && !strainedProof(answer)) {
+                        && !strained) {
                         fault("PROVEN " + offset + "@" + batch.epoch + " was neither exposed nor permanent");
                     }
-                } else if (status == Status.LOST && !strainedProof(answer)
+                } else if (status == Status.LOST && !strained
                     && judge.excuse(new Claim("", false, offset, batch.epoch)).isEmpty()) {
                     judge.notLost(offset, batch.epoch).ifPresent(this::fault);
                 }
@@ -111,7 +118,7 @@ final class Verdict {
      * Whether the answer is based on a proof that is false for a reason that no files show. Then what follows from it is
      * false too.
      */
-    private boolean strainedProof(CaptureHistory answer) {
+    boolean strainedProof(CaptureHistory answer) {
         return answer.branches().stream().anyMatch(branch -> branch.proofs().stream().anyMatch(proof -> {
             OptionalInt epoch = branch.held().epochAt(proof.endOffset() - 1);
             Claim claim = new Claim(proof.kind().name(), !proof.kind().exposed(), proof.endOffset() - 1,
@@ -121,20 +128,20 @@ final class Verdict {
         }));
     }
 
-    /** A proven set must be that of the last voters record below the high watermark that begins the span. */
-    private void span(VoterSpan span) {
+    /** A proven set must be that of the last voters record below a high watermark of its span. */
+    private void span(VoterSpan span, long highWatermark) {
         if (span.status().equals(Optional.of(Status.PROVEN)) && span.voters().isPresent()) {
             figures.note("proven voter sets");
-            Optional<Voters> truth = history.cluster.truth.votersBelow(span.from());
+            Optional<Voters> truth = history.cluster.truth.votersBelow(highWatermark);
             Map<Integer, String> there = truth.map(Voters::written).map(Verdict::byId).orElse(Map.of());
-            boolean decided = span.from() <= history.cluster.truth.committed().end();
+            boolean decided = highWatermark <= history.cluster.truth.committed().end();
             if (decided && !there.equals(byId(span.voters().get())) && !history.strained()
                 && history.cluster.truth.broken().isEmpty()) {
                 if (history.cluster.truth.isMiswritten() && span.assumptions().contains(Assumption.LATEST_VOTERS)) {
                     figures.note("strained: checkpoint with older voters than the log, by a node that had truncated");
                     return;
                 }
-                fault("voters at high watermark " + span.from() + " are " + there + ", not " + byId(span.voters().get()));
+                fault("voters at high watermark " + highWatermark + " are " + there + ", not " + byId(span.voters().get()));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Series;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** Finds the copy that somebody means by a name or a path. */
@@ -17,7 +18,10 @@ public final class CopyName {
 
     /** The name of the one copy that fits; otherwise the text itself, for the caller to refuse. */
     public static String of(String text, CaptureHistory cluster) {
+        Series series = cluster.series();
         return Stream.<Predicate<CopyHistory>>of(copy -> copy.id().name().equals(text), copy -> liesIn(copy, text),
+                copy -> text.equals("node" + copy.id().nodeId().orElse(-1) + "@" + copy.id().label()),
+                copy -> text.equals("node" + copy.id().nodeId().orElse(-1)) && !series.isEarlier(copy.id().name()),
                 copy -> copy.id().name().equalsIgnoreCase(text), copy -> isLabelled(copy, text))
             .map(fits -> cluster.copies().stream().filter(fits).toList()).filter(found -> !found.isEmpty()).findFirst()
             .filter(found -> found.size() == 1).map(found -> found.get(0).id().name()).orElse(text);

@@ -1,0 +1,139 @@
+package kraftaudit.replay;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
+
+/** Copies of one cluster from several times: which were taken together, and which is the newest of each node. */
+public final class Series {
+    /** Notes of {@code collect} that are closer in time than this can be of one round over all nodes. */
+    private static final Duration ONE_ROUND = Duration.ofMinutes(30);
+    private static final Comparator<CopyHistory> BY_PROGRESS = Comparator.comparingInt(Series::epoch)
+        .thenComparingInt(copy -> copy.held().lastEpoch().orElse(-1)).thenComparingLong(copy -> copy.held().endOffset());
+
+    private final List<CopyHistory> copies;
+    private final Map<Integer, List<CopyHistory>> byNode = new TreeMap<>();
+    private final List<List<CopyHistory>> captures;
+    private final Set<String> earlier = new HashSet<>();
+
+    /** Sorts the copies of one cluster. */
+    public Series(List<CopyHistory> copies) {
+        this.copies = List.copyOf(copies);
+        copies.forEach(copy -> copy.id().nodeId().ifPresent(id -> byNode.computeIfAbsent(id, k -> new ArrayList<>()).add(copy)));
+        captures = hasNodeTwice(copies) ? group() : List.of();
+        for (List<CopyHistory> own : byNode.values()) {
+            if (own.size() > 1) {
+                own.sort(order(own));
+                CopyHistory last = own.get(own.size() - 1);
+                own.stream().filter(copy -> copy != last && areOfTwoTimes(copy, last))
+                    .forEach(copy -> earlier.add(copy.id().name()));
+            }
+        }
+    }
+
+    /** Whether some node was copied at several times. */
+    public boolean hasSeveralTimes() {
+        return !earlier.isEmpty();
+    }
+
+    /** Whether the node of a copy was copied again later. Such a copy is evidence about the past, not about the present. */
+    public boolean isEarlier(String copy) {
+        return earlier.contains(copy);
+    }
+
+    /** The newest copy of each node, in the order given. Two directories that claim a node id at one time are both here. */
+    public List<CopyHistory> newest() {
+        return copies.stream().filter(copy -> !isEarlier(copy.id().name())).toList();
+    }
+
+    /** The copies of a node, oldest first. */
+    public List<CopyHistory> of(int nodeId) {
+        return List.copyOf(byNode.getOrDefault(nodeId, List.of()));
+    }
+
+    /** The largest sets of copies with a common folder or date in which no node occurs twice; empty if none does at all. */
+    List<List<CopyHistory>> captures() {
+        return captures;
+    }
+
+    private List<List<CopyHistory>> group() {
+        Map<String, List<CopyHistory>> sets = new TreeMap<>();
+        for (CopyHistory copy : copies) {
+            String label = copy.id().label();
+            Stream.of(Labels.folders(label).stream(), Labels.date(label).stream(), Labels.stamp(label).stream())
+                .flatMap(keys -> keys).distinct().forEach(key -> sets.computeIfAbsent(key, k -> new ArrayList<>()).add(copy));
+        }
+        Set<CopyId> placed = new HashSet<>();
+        List<List<CopyHistory>> largest = new ArrayList<>();
+        for (List<CopyHistory> set : sets.values().stream().sorted(Comparator.comparingInt(some -> -some.size())).toList()) {
+            if (!hasNodeTwice(set) && placed.addAll(set.stream().map(CopyHistory::id).toList())) {
+                largest.add(set);
+            }
+        }
+        return largest;
+    }
+
+    private static boolean hasNodeTwice(List<CopyHistory> some) {
+        Set<Integer> seen = new HashSet<>();
+        return some.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).anyMatch(id -> !seen.add(id));
+    }
+
+    /** A replaced or restored disk has less than the one before it, so how far a log has come decides only as a last resort. */
+    private Comparator<CopyHistory> order(List<CopyHistory> own) {
+        if (own.stream().allMatch(copy -> noted(copy).isPresent())) {
+            return Comparator.<CopyHistory, Instant>comparing(copy -> noted(copy).orElseThrow()).thenComparing(BY_PROGRESS);
+        }
+        boolean dated = own.stream().allMatch(copy -> Labels.stamp(copy.id().label()).isPresent());
+        return Comparator.<CopyHistory, String>comparing(copy -> dated ? Labels.stamp(copy.id().label()).orElseThrow() : "")
+            .thenComparing(copy -> Collections.max(captureOf(copy), BY_PROGRESS), BY_PROGRESS).thenComparing(BY_PROGRESS);
+    }
+
+    private List<CopyHistory> captureOf(CopyHistory copy) {
+        return captures.stream().filter(set -> set.stream().anyMatch(one -> one == copy)).findFirst().orElse(List.of(copy));
+    }
+
+    /** Whether two copies with one node id are of two times. Otherwise they can be of two machines that both claim the id. */
+    public boolean areOfTwoTimes(CopyHistory one, CopyHistory other) {
+        Optional<CopyNotes> first = one.scan().copyNotes().flatMap(FileReading::value);
+        Optional<CopyNotes> second = other.scan().copyNotes().flatMap(FileReading::value);
+        if (first.isPresent() && second.isPresent()) {
+            return first.get().host().equals(second.get().host()) && first.get().folder().equals(second.get().folder())
+                || Duration.between(first.get().from(), second.get().from()).abs().compareTo(ONE_ROUND) > 0
+                || areFiledApart(one, other);
+        }
+        return areFiledApart(one, other);
+    }
+
+    private boolean areFiledApart(CopyHistory one, CopyHistory other) {
+        String first = one.id().label();
+        String second = other.id().label();
+        if (!Labels.stamp(first).equals(Labels.stamp(second))) {
+            return true;
+        }
+        boolean oneDisk = one.id().directoryId().isPresent() && one.id().directoryId().equals(other.id().directoryId());
+        boolean inFolders = first.contains("/") && second.contains("/") && !Labels.folders(first).equals(Labels.folders(second));
+        return oneDisk && inFolders || captureOf(one).size() > 1 && captureOf(other).size() > 1;
+    }
+
+    private static Optional<Instant> noted(CopyHistory copy) {
+        return copy.scan().copyNotes().flatMap(FileReading::value).map(CopyNotes::from);
+    }
+
+    private static int epoch(CopyHistory copy) {
+        return Math.max(copy.held().lastEpoch().orElse(-1), Quorum.quorumState(copy).map(QuorumState::leaderEpoch).orElse(-1));
+    }
+}

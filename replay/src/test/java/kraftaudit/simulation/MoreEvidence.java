@@ -1,0 +1,98 @@
+package kraftaudit.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.EpochRange;
+
+/** Checks that all copies of a capture prove what a part of them proves: records, voters and the proven end. */
+final class MoreEvidence {
+    private final Simulation history;
+    private final Copies capture;
+    private final Figures figures;
+    private final CaptureHistory whole;
+
+    MoreEvidence(Simulation history, Copies capture, Figures figures, CaptureHistory whole) {
+        this.history = history;
+        this.capture = capture;
+        this.figures = figures;
+        this.whole = whole;
+    }
+
+    /** The parts are the capture of each time, and a random choice of copies. */
+    void check(Pipe pipe, List<DirectoryScan> scans) {
+        for (int time = 0; time < capture.times.size(); time++) {
+            String folder = "time" + time + "/";
+            pipe.replay(scans.stream().filter(scan -> scan.directory().label().startsWith(folder)).toList(), capture.stopped())
+                .forEach(this::compare);
+        }
+        if (scans.size() > 1) {
+            Random random = new Random(history.seed * 0x9E3779B97F4A7C15L + capture.taken);
+            List<DirectoryScan> some = new ArrayList<>(scans);
+            Collections.shuffle(some, random);
+            // Copies of several times were not stopped together.
+            pipe.replay(some.subList(0, 1 + random.nextInt(some.size() - 1)), capture.stopped() && capture.times.isEmpty())
+                .forEach(this::compare);
+        }
+    }
+
+    private void compare(CaptureHistory part) {
+        figures.note("parts compared with all copies");
+        lacking(part).ifPresent(what -> contradiction(part).ifPresentOrElse(why -> figures.note("part contradicted: " + why),
+            () -> figures.fault(history.seed, "seed " + history.seed + ", capture " + history.captures.indexOf(capture)
+                + ": only the part " + part.copies().stream().map(copy -> copy.id().label()).toList() + " proves " + what)));
+    }
+
+    private Optional<String> lacking(CaptureHistory part) {
+        for (Branch branch : part.branches()) {
+            for (EpochRange range : branch.held().ranges()) {
+                for (long offset = range.baseOffset(); offset < range.endOffset(); offset++) {
+                    if (branch.isProven(offset) && whole.status(offset, range.epoch()) != Status.PROVEN) {
+                        return Optional.of("record " + offset + "@" + range.epoch() + " by "
+                            + branch.proofsOf(offset).stream().map(Proof::kind).toList());
+                    }
+                }
+            }
+            for (VoterSpan span : branch.spans()) {
+                for (long at : isProven(span) ? List.of(span.from(), lastProven(branch, span)) : List.<Long>of()) {
+                    if (whole.branches().stream().flatMap(other -> other.spans().stream()).noneMatch(other -> isProven(other)
+                        && other.from() <= at && at <= other.to() && other.voters().equals(span.voters()))) {
+                        return Optional.of("voters at " + at + " from " + span.source());
+                    }
+                }
+            }
+        }
+        return part.provenEnd() > whole.provenEnd() ? Optional.of("end " + part.provenEnd()) : Optional.empty();
+    }
+
+    private static boolean isProven(VoterSpan span) {
+        return span.status().equals(Optional.of(Status.PROVEN));
+    }
+
+    /** The last high watermark of a span up to which the branch has no undecided record. */
+    static long lastProven(Branch branch, VoterSpan span) {
+        long last = span.from();
+        while (last < span.to() && (branch.isProven(last) || branch.held().epochAt(last).isEmpty())) {
+            last++;
+        }
+        return last;
+    }
+
+    private Optional<String> contradiction(CaptureHistory part) {
+        if (whole.conflict()) {
+            return Optional.of("proofs exclude each other");
+        }
+        if (new Verdict(history, capture, figures).strainedProof(part)) {
+            return Optional.of("its proof was false, by an assumption that it names");
+        }
+        return Optional.empty();
+    }
+}
