@@ -16,7 +16,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,10 +91,26 @@ public final class Production {
 
     /** @param story plans what happens besides the routine */
     public static void write(Path folder, Map<String, Integer> settings, Consumer<Week> story) throws IOException {
-        new Production(folder, settings).run(story);
+        Production production = new Production(folder, settings);
+        production.run(story, production::planCopies);
     }
 
-    private void run(Consumer<Week> story) throws IOException {
+    /** Copies some nodes at each of several times, into a folder named after the day, and hands that folder over. */
+    static void writeSeries(Path folder, Map<String, Integer> settings, Consumer<Week> story, List<Integer> nodes,
+        List<Long> times, Consumer<Path> taken) throws IOException {
+        Production production = new Production(folder, settings);
+        production.run(story, out -> {
+            nodes.forEach(production::follow);
+            times.forEach(time -> production.agenda.at(time, () -> {
+                Path day = folder.resolve(LocalDate.ofInstant(Instant.ofEpochMilli(time), ZoneOffset.UTC).toString());
+                nodes.forEach(id -> production.copy(id, day, out));
+                taken.accept(day);
+            }));
+            production.agenda.at(Collections.max(times), production.copied::clear);
+        });
+    }
+
+    private void run(Consumer<Week> story, Consumer<OutputStream> copies) throws IOException {
         week.buildPast();
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(logFile), 1 << 20)) {
             log.keepFrom(FIRST_OFFSET, batch -> store(batch, out));
@@ -98,7 +118,7 @@ public final class Production {
             Path probe = writer.checkpoint(log.moment(), folder);
             long checkpointBytes = Files.size(probe);
             Files.delete(probe);
-            planCopies(out);
+            copies.accept(out);
             agenda.repeat(() -> settings.get("noOpMs"), () -> log.append(record(new NoOpRecord(), 0)));
             agenda.repeat(() -> MINUTE, () -> copied.values().forEach(node -> node.clean(agenda.now(),
                 settings.get("retentionMiB") * MIB, checkpointBytes)));
@@ -112,21 +132,30 @@ public final class Production {
         new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(Path.of(folder + ".truth.json").toFile(), week.truth());
     }
 
-    /** The founding nodes roll their segments together; two brokers joined later and roll on other days. */
     private void planCopies(OutputStream out) {
         long time = Agenda.START + settings.get("hours") * HOUR;
         for (int id : List.of(1, 2, 3, 101, 104, 111)) {
-            long roll = Map.of(104, 50 * HOUR, 111, 121 * HOUR).getOrDefault(id, 7 * DAY);
-            copied.put(id, new Retention(log.moment(), agenda.now() + roll, agenda.now() - agenda.random.nextLong(HOUR)));
+            follow(id);
             time += 7 * SECOND;
             agenda.at(time, () -> {
-                try (FileChannel whole = FileChannel.open(logFile)) {
-                    out.flush();
-                    copied.remove(id).copy(id, folder, whole, writer, settings.get("keepFirst") == 1);
-                } catch (IOException failed) {
-                    throw new UncheckedIOException(failed);
-                }
+                copy(id, folder, out);
+                copied.remove(id);
             });
+        }
+    }
+
+    /** The founding nodes roll their segments together; two brokers joined later and roll on other days. */
+    private void follow(int id) {
+        long roll = Map.of(104, 50 * HOUR, 111, 121 * HOUR).getOrDefault(id, 7 * DAY);
+        copied.put(id, new Retention(log.moment(), agenda.now() + roll, agenda.now() - agenda.random.nextLong(HOUR)));
+    }
+
+    private void copy(int id, Path capture, OutputStream out) {
+        try (FileChannel whole = FileChannel.open(logFile)) {
+            out.flush();
+            copied.get(id).copy(id, capture, whole, writer, settings.get("keepFirst") == 1);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 

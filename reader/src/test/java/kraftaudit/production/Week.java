@@ -92,7 +92,7 @@ public final class Week {
         agenda.at(Agenda.START + 2 * DAY + 21 * HOUR, this::rollingRestart);
     }
 
-    private void rollingRestart() {
+    void rollingRestart() {
         note(routine, "rolling restart begins");
         long delay = 0;
         for (int id : SharedLog.CONTROLLERS) {

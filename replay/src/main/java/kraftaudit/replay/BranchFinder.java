@@ -89,7 +89,8 @@ final class BranchFinder {
         }
         HeldOffsets nothing = new HeldOffsets(List.of(), OptionalLong.empty());
         return Optional.of(new BranchRecords(nothing, copies,
-            StateBuilder.build(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)), clusterIdKey), List.of(), clusterIdKey));
+            StateBuilder.build(nothing, new LogEvents(List.of()), List.of(), Optional.of(zeros.get(0)), clusterIdKey), List.of(),
+            clusterIdKey));
     }
 
     /**
