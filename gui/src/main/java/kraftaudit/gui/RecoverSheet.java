@@ -39,7 +39,7 @@ final class RecoverSheet {
     void show() {
         voters.setId("new-voters");
         voters.setAccessibleText("New voters");
-        voters.setText(cluster.copies().stream().filter(copy -> copy.id().nodeId().isPresent())
+        voters.setText(cluster.series().current().stream().filter(copy -> copy.id().nodeId().isPresent())
             .map(copy -> copy.id().nodeId().getAsInt())
             .filter(this::isVoter).distinct().sorted().map(String::valueOf).collect(Collectors.joining(",")));
         Button make = new Button("Show the plan");

@@ -1,9 +1,11 @@
 package kraftaudit.replay;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
 
@@ -20,6 +22,7 @@ public final class Branch {
     private final StaticVoters staticVoters;
     private final List<Long> contradictions;
     private final List<BranchRecords> parts;
+    private final Series series;
     private final ProofIndex index;
     private final long provenEnd;
     private final long exposedEnd;
@@ -27,7 +30,8 @@ public final class Branch {
 
     Branch(HeldOffsets held, LogState state, List<String> copies, List<String> holders, OptionalLong forkOffset, boolean apart,
         List<Proof> proofs, List<VoterSpan> spans, StaticVoters staticVoters, List<Long> contradictions,
-        List<BranchRecords> parts) {
+        List<BranchRecords> parts, Series series) {
+        this.series = series;
         this.parts = List.copyOf(parts);
         this.held = held;
         this.state = state;
@@ -136,6 +140,24 @@ public final class Branch {
      */
     public List<Long> looseEnds() {
         return parts.stream().skip(1).map(part -> part.held().endOffset()).sorted().toList();
+    }
+
+    /** All copies of the cluster, by time. */
+    Series series() {
+        return series;
+    }
+
+    /** Exclusive end of the proven records in {@code [from, to)}, which no gap interrupts; {@code from} if there are none. */
+    public long provenEndWithin(long from, long to) {
+        return Stream.concat(Stream.of(to), proofs.stream().map(Proof::endOffset))
+            .filter(end -> end > from && end <= to && isProven(end - 1)).max(Long::compare).orElse(from);
+    }
+
+    /** The undecided records before each of the {@link #looseEnds}. Their epoch is that of the last one. */
+    public List<EpochRange> undecidedBeforeGaps() {
+        return parts.stream().skip(1).map(BranchRecords::held).filter(part -> !isProven(part.endOffset() - 1))
+            .map(part -> new EpochRange(provenEndWithin(part.startOffset(), part.endOffset()), part.endOffset(),
+                part.lastEpoch().getAsInt())).sorted(Comparator.comparingLong(EpochRange::baseOffset)).toList();
     }
 
     /** The stretches between the loose ends, newest first. Proofs are found for each on its own. */

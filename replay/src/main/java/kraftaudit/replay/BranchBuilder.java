@@ -18,6 +18,7 @@ final class BranchBuilder {
                                   List<String> tiedByIdOnly, ReplayOptions options, List<BranchRecords> branches) {
         List<Proof> proofs = ProofFinder.proofs(copies, branches, options);
         boolean conflict = ProofReach.conflict(proofs);
+        Series series = new Series(copies);
         List<Branch> bare = new ArrayList<>();
         for (BranchRecords branch : branches) {
             List<Proof> here = ProofFinder.with(ProofReach.applicable(branch, proofs),
@@ -25,22 +26,23 @@ final class BranchBuilder {
             if (branches.size() == 1 && !conflict) {
                 here = ProofFinder.with(here, checkpointsAhead(branch, here, proofs));
             }
-            bare.add(bare(branch, here, StaticVoterFinder.of(branch, options), List.of(branch)));
+            bare.add(bare(branch, here, StaticVoterFinder.of(branch, options), List.of(branch), series));
         }
         bare.sort(Comparator.<Branch>comparingInt(b -> b.proofs().stream().mapToInt(p -> p.epoch().orElse(-1)).max().orElse(-1))
             .reversed()
             .thenComparing(Comparator.comparingLong(Branch::provenEnd).reversed()));
-        if (!conflict && bare.size() > 1 && new Series(copies).hasSeveralTimes()) {
+        if (!conflict && bare.size() > 1 && series.hasSeveralTimes()) {
             joinAcrossGaps(bare, copies, options);
         }
         CaptureHistory half = new CaptureHistory(clusterIds, copies, bare, others, conflict, tiedByIdOnly, options);
         return new CaptureHistory(clusterIds, copies, withSpans(half), others, conflict, tiedByIdOnly, options);
     }
 
-    private static Branch bare(BranchRecords records, List<Proof> proofs, StaticVoters fixed, List<BranchRecords> parts) {
+    private static Branch bare(BranchRecords records, List<Proof> proofs, StaticVoters fixed, List<BranchRecords> parts,
+        Series series) {
         List<String> on = records.on().stream().map(r -> r.id().name()).toList();
         return new Branch(records.held(), records.state(), on, on, OptionalLong.empty(), false, ProofReach.needed(proofs),
-            List.of(), fixed, records.contradictions(), parts);
+            List.of(), fixed, records.contradictions(), parts, series);
     }
 
     /** Makes the captures before a gap a part of the main branch. Each record keeps the status that it has without that. */
@@ -60,7 +62,7 @@ final class BranchBuilder {
             BranchRecords joined = BranchFinder.joined(parts, copies);
             ranked.removeAll(chain);
             ranked.add(0, bare(joined, chain.stream().flatMap(branch -> branch.proofs().stream()).toList(),
-                StaticVoterFinder.of(joined, options), parts));
+                StaticVoterFinder.of(joined, options), parts, chain.get(0).series()));
         }
     }
 
@@ -86,7 +88,7 @@ final class BranchBuilder {
             }
             branches.add(new Branch(branch.held(), branch.state(), branch.copies(), holders(half, branch, fork), fork,
                 fork.isPresent() && !parts(branch, branches), branch.proofs(), spans, branch.staticVoters(),
-                branch.contradictions(), branch.parts()));
+                branch.contradictions(), branch.parts(), branch.series()));
         }
         return branches;
     }

@@ -49,9 +49,9 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
         return copies.stream().filter(r -> r.id().name().equals(name)).findFirst();
     }
 
-    /** Which copies are the newest of their nodes. Each call sorts them again. */
+    /** Which copies are the newest of their nodes. */
     public Series series() {
-        return new Series(copies);
+        return main().map(Branch::series).orElseGet(() -> new Series(copies));
     }
 
     /** The main branch. */

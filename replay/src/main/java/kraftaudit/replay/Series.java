@@ -29,6 +29,7 @@ public final class Series {
     private final Map<Integer, List<CopyHistory>> byNode = new TreeMap<>();
     private final List<List<CopyHistory>> captures;
     private final Set<String> earlier = new HashSet<>();
+    private final Set<String> past = new HashSet<>();
 
     /** Sorts the copies of one cluster. */
     public Series(List<CopyHistory> copies) {
@@ -43,6 +44,9 @@ public final class Series {
                     .forEach(copy -> earlier.add(copy.id().name()));
             }
         }
+        past.addAll(earlier);
+        captures.stream().map(capture -> capture.stream().map(copy -> copy.id().name()).toList())
+            .filter(names -> names.stream().anyMatch(earlier::contains)).forEach(past::addAll);
     }
 
     /** Whether some node was copied at several times. */
@@ -58,6 +62,16 @@ public final class Series {
     /** The newest copy of each node, in the order given. Two directories that claim a node id at one time are both here. */
     public List<CopyHistory> newest() {
         return copies.stream().filter(copy -> !isEarlier(copy.id().name())).toList();
+    }
+
+    /** Whether a copy shows the present. That of a node which later captures leave out does not, although it is its newest. */
+    public boolean isCurrent(String copy) {
+        return !past.contains(copy);
+    }
+
+    /** The copies that show the present, in the order given. */
+    public List<CopyHistory> current() {
+        return copies.stream().filter(copy -> isCurrent(copy.id().name())).toList();
     }
 
     /** The copies of a node, oldest first. */

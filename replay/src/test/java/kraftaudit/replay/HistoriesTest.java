@@ -352,7 +352,8 @@ class HistoriesTest {
         assertEquals(List.of("0-2 UNKNOWN", "3-8 VOTERS_RECORD PROVEN [1]", "9-12 UNKNOWN", "13-13 CHECKPOINT PROVEN [1, 2]"),
             Replayed.spans(main));
         assertEquals(List.of(ProofKind.CHECKPOINT), main.spans().get(3).proofs());
-        assertTrue(Replayed.ends(main, ProofKind.CHECKPOINT).isEmpty());
+        assertEquals(List.of(ProofKind.MAJORITY), main.proofsOf(7).stream().map(Proof::kind).toList());
+        assertEquals(13, main.provenEnd(), "every record of the log is proven, so the checkpoint continues it");
     }
 
     @Test

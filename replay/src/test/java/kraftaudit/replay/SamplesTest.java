@@ -132,7 +132,7 @@ class SamplesTest {
         assertFalse(Replayed.ends(Replayed.folder(Replayed.STOPPED, copy).main().orElseThrow(), ProofKind.WHOLE_QUORUM)
             .isEmpty());
         Path log = copy.resolve("node1/__cluster_metadata-0");
-        Path almost = Files.writeString(log.resolve("00000000000000000040 (1).log"), "x");
+        Path almost = Files.writeString(log.resolve("00000000000000000040.log.orig"), "x");
         assertEquals(List.of(), Replayed.ends(Replayed.folder(Replayed.STOPPED, copy).main().orElseThrow(),
             ProofKind.WHOLE_QUORUM));
         Files.delete(almost);

@@ -1,7 +1,9 @@
 package kraftaudit.simulation;
 
 import java.io.PrintStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.replay.CaptureHistory;
 
@@ -14,7 +16,7 @@ import kraftaudit.replay.CaptureHistory;
  * </pre>
  */
 public final class Campaign {
-    /** A line of progress is printed after this many histories. */
+    /** The figures so far are printed after this many histories. */
     private static final int PROGRESS = 10_000;
 
     private Campaign() {
@@ -48,7 +50,8 @@ public final class Campaign {
             for (long seed = firstSeed; seed < firstSeed + histories; seed++) {
                 one(new Simulation(seed, false), pipe, figures);
                 if ((seed - firstSeed + 1) % PROGRESS == 0) {
-                    System.err.println(seed - firstSeed + 1 + " histories, " + figures.faults().size() + " false claims");
+                    System.err.println(seed - firstSeed + 1 + " histories, " + figures.faults().size() + " false claims\n"
+                        + figures.text());
                 }
             }
         }
@@ -73,12 +76,14 @@ public final class Campaign {
                 figures.fault(history.seed, "seed " + history.seed + ": the simulation itself is unsafe: " + broken);
             }
         }
+        Map<Copies, List<DirectoryScan>> read = new HashMap<>();
         for (Copies capture : history.captures) {
             try {
-                List<DirectoryScan> scans = pipe.read(capture);
+                List<DirectoryScan> scans = capture.times.isEmpty() ? read.computeIfAbsent(capture, pipe::read)
+                    : capture.times.stream().flatMap(time -> read.get(time).stream()).toList();
                 List<CaptureHistory> answers = pipe.replay(scans, capture.stopped());
                 new Verdict(history, capture, figures).on(answers);
-                new MoreEvidence(history, capture, figures, answers.get(0)).check(pipe, scans);
+                new MoreEvidence(history, capture, figures, answers.get(0)).check(pipe, scans, read);
             } catch (RuntimeException thrown) {
                 figures.fault(history.seed, "seed " + history.seed + ", capture " + history.captures.indexOf(capture) + ": "
                     + thrown);

@@ -3,9 +3,11 @@ package kraftaudit.simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
@@ -28,12 +30,8 @@ final class MoreEvidence {
     }
 
     /** The parts are the capture of each time, and a random choice of copies. */
-    void check(Pipe pipe, List<DirectoryScan> scans) {
-        for (int time = 0; time < capture.times.size(); time++) {
-            String folder = "time" + time + "/";
-            pipe.replay(scans.stream().filter(scan -> scan.directory().label().startsWith(folder)).toList(), capture.stopped())
-                .forEach(this::compare);
-        }
+    void check(Pipe pipe, List<DirectoryScan> scans, Map<Copies, List<DirectoryScan>> byTime) {
+        capture.times.forEach(time -> pipe.replay(byTime.get(time), capture.stopped()).forEach(this::compare));
         if (scans.size() > 1) {
             Random random = new Random(history.seed * 0x9E3779B97F4A7C15L + capture.taken);
             List<DirectoryScan> some = new ArrayList<>(scans);
@@ -93,6 +91,23 @@ final class MoreEvidence {
         if (new Verdict(history, capture, figures).strainedProof(part)) {
             return Optional.of("its proof was false, by an assumption that it names");
         }
+        if (whole.branches().stream().anyMatch(branch -> !branch.contradictions().isEmpty())) {
+            return Optional.of("a copy contradicts its own later records");
+        }
+        if (history.cluster.truth.isApart() && assumes(part, Assumption.OVERLAP)) {
+            return Optional.of("voter sets without overlapping majorities");
+        }
+        if (whole.branches().size() > 1 && assumes(part, Assumption.ONE_BROKER_EPOCH)
+            && history.cluster.counts.containsKey("broker epochs given a second time, by another leader")) {
+            return Optional.of("another branch gives a broker the same epoch");
+        }
         return Optional.empty();
+    }
+
+    /** Whether the part has a proof with this assumption that all copies together do not bear out. */
+    private boolean assumes(CaptureHistory part, Assumption assumption) {
+        return part.branches().stream().flatMap(branch -> branch.proofs().stream())
+            .anyMatch(proof -> proof.assumptions().contains(assumption)
+                && whole.status(proof.endOffset() - 1, proof.epoch().orElse(-1)) != Status.PROVEN);
     }
 }

@@ -33,6 +33,14 @@ class PermanenceTest {
         String[] logs = {"0x10 1x1 4x1", "0x10 1x1 4x1", "0x10 1x1 3x1", "0x10 2x1", "0x10"};
         assertEquals(11, Permanence.ofNextElection(copies(5, logs)).orElseThrow().end());
         assertEquals(10, permanent(5, logs));
+
+        Copies capture = new Copies(Copies.Kind.ALL_STOPPED, List.of(new Node(1, 1, true)));
+        capture.nodes.get(0).take(0);
+        capture.all = copies(5, logs);
+        Judge judge = new Judge(new Simulation(1, false), capture);
+        Claim canary = Unsound.NEXT_ELECTION_ONLY.claims(capture).get(0);
+        assertTrue(judge.fault(canary).orElseThrow().contains("elections could still lose it"));
+        assertTrue(judge.excuse(canary).isEmpty());
     }
 
     @Test

@@ -51,9 +51,10 @@ final class Pipe implements AutoCloseable {
         return Replay.replay(scans, profile, new ReplayOptions(stopped, Optional.empty(), List.of()));
     }
 
+    /** Reads a capture of one time, in a folder named after that time. */
     List<DirectoryScan> read(Copies capture) {
         try {
-            return Reader.read(CaptureFinder.find(List.of(write(capture))), schemas, profile, 1);
+            return Reader.read(CaptureFinder.find(List.of(write(capture, "step" + capture.taken + "/"))), schemas, profile, 1);
         } catch (NothingFound nothing) {
             throw new IllegalStateException(nothing);
         }
@@ -61,9 +62,13 @@ final class Pipe implements AutoCloseable {
 
     /** Replaces the files of the previous capture, and returns their folder. */
     Path write(Copies capture) {
+        return write(capture, "");
+    }
+
+    private Path write(Copies capture, String prefix) {
         clean();
         for (int i = 0; i < capture.nodes.size(); i++) {
-            capture.nodes.get(i).directory().write(folder.resolve(capture.label(i)));
+            capture.nodes.get(i).directory().write(folder.resolve(prefix + capture.label(i)));
         }
         return folder;
     }

@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-
+import kraftaudit.replay.ProofKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import kraftaudit.replay.ProofKind;
 
 /** The part of the campaign that runs in every build. */
 class SliceTest {
@@ -25,7 +23,7 @@ class SliceTest {
             "upgrades to kraft.version 1", "voter changes appended that were queued behind another",
             "voters records fetched without all that follows",
             "controllers activated", "batches of data scheduled", "controllers registered", "broker epochs given",
-            "brokers unfenced",
+            "starts without quorum-state, in an older epoch", "brokers unfenced",
             "broker epochs given a second time, by another leader",
             "requests to a replaced leader under a number of its successor");
 
@@ -40,6 +38,8 @@ class SliceTest {
         for (String what : HAPPENS) {
             assertTrue(figures.happened(what) > 0, () -> what + " never: " + figures.text());
         }
+        assertTrue(figures.count("parts compared with all copies") > 1000
+            && figures.count("gaps with a change of leader inside one branch") > 0, figures::text);
         assertTrue(figures.count("records LOST") > 100 && figures.count("proven voter sets") > 100, figures::text);
         assertTrue(figures.reached("all stopped") >= 99.9 && figures.reached("last leader") >= 99, figures::text);
     }
@@ -82,7 +82,10 @@ class SliceTest {
         assertEquals(List.of(), Campaign.run(seed, 1).faults());
     }
 
-    /** Canaries: the campaign must catch unsound rules, which shows that it can fail. */
+    /**
+     * Canaries: the campaign must catch unsound rules, which shows that it can fail. NEXT_ELECTION_ONLY needs three rival
+     * branches among five stopped voters, which is too rare for this slice; {@link PermanenceTest} gives the judge such logs.
+     */
     @ParameterizedTest
     @EnumSource(names = "NEXT_ELECTION_ONLY", mode = EnumSource.Mode.EXCLUDE)
     void unsoundInferenceIsCaught(Unsound inference) {

@@ -7,17 +7,17 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
 
 /** Finds the copies of a voter, and how far copies go. */
 public final class Copies {
     private Copies() {
     }
 
-    /** The copies of a voter: its node id and, where the voter has one, its directory id. */
+    /** The current copies of a voter: its node id and, where the voter has one, its directory id. */
     public static List<CopyHistory> of(CaptureHistory history, Voter voter) {
-        return history.copies().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter.id())))
+        return history.series().current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter.id())))
             .filter(copy -> voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())))
             .toList();
     }

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
 
 /** What DescribeQuorum with committed voters (KIP-1204) would have answered. */
 public final class Describe {
@@ -93,7 +93,7 @@ public final class Describe {
             return Optional.empty();
         }
         OptionalInt epoch = branch.held().epochAt(highWatermark - 1);
-        if (epoch.isPresent() && highWatermark > branch.provenHeldEnd()) {
+        if (epoch.isPresent() && !branch.isProven(highWatermark - 1)) {
             return Optional.of(history.status(highWatermark - 1, epoch.getAsInt()));
         }
         return Optional.of(highWatermark <= branch.provenEnd() ? Status.PROVEN : Status.UNPROVEN);

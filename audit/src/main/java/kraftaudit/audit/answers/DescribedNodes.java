@@ -13,8 +13,8 @@ import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
@@ -106,7 +106,7 @@ final class DescribedNodes {
     private List<NodeState> observers(List<Voter> voters, Optional<Leader> leader) {
         SortedMap<Integer, NodeState> observers = new TreeMap<>();
         SortedMap<Integer, List<CopyHistory>> copies = new TreeMap<>();
-        for (CopyHistory copy : history.copies()) {
+        for (CopyHistory copy : logEnd.isPresent() ? history.series().current() : history.copies()) {
             OptionalInt id = copy.id().nodeId();
             boolean voter = voters.stream().anyMatch(v -> Copies.of(history, v).contains(copy));
             boolean reaches = logEnd.isPresent() || Copies.endOn(copy, branch) >= highWatermark;

@@ -6,8 +6,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 
 /**
  * What DescribeQuorum with committed voters (KIP-1204) would have answered at a high watermark, as far as files can tell.
@@ -108,6 +108,6 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
 
     /** Whether the high watermark is proven to have been exposed by a leader. */
     public boolean exposed() {
-        return highWatermark > 0 && highWatermark <= bounds.exposedEnd();
+        return highWatermark > 0 && highWatermark <= bounds.exposedEnd() && status.equals(Optional.of(Status.PROVEN));
     }
 }

@@ -9,6 +9,7 @@ import kraftaudit.audit.English;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
+import kraftaudit.replay.Series;
 
 /**
  * Which copy to start from if the quorum has to be brought back.
@@ -33,7 +34,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         Recovery.Ranked best = recovery.best().get();
         List<String> reasons = new ArrayList<>();
-        List<String> unread = history.copies().stream().filter(copy -> !copy.scan().readWholeLog())
+        List<String> unread = history.series().current().stream().filter(copy -> !copy.scan().readWholeLog())
             .map(copy -> copy.id().name()).sorted().toList();
         if (!unread.isEmpty()) {
             reasons.add("NOT YET: the " + (unread.size() == 1 ? "log of " + unread.get(0) + " was"
@@ -43,7 +44,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
             .ifPresent(leader -> reasons.add("NOT YET: " + leader.brief() + ", and the others may have gone on without it"));
         BeyondCopies.of(history, recovery).ifPresent(sign -> reasons.add("NOT YET: " + sign));
-        history.copies().stream().filter(copy -> copy.held().firstBreak().isPresent()
+        history.series().current().stream().filter(copy -> copy.held().firstBreak().isPresent()
             && copy.held().lastEpoch().orElse(-1) > best.lastEpoch()).findFirst().ifPresent(copy ->
             reasons.add("NOT YET: " + copy.id().name() + " has a later epoch behind a break in its log"));
         if (recovery.badCheckpoints().contains(best.copy())) {
@@ -56,8 +57,12 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         } else {
             reasons.add(best.holdsProven() ? "holds every proven record" : "INCOMPLETE: no copy holds every proven record");
         }
-        lacking(recovery, best).ifPresent(reasons::add);
-        recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy())).limit(NAMED)
+        if (!history.series().isCurrent(best.copy())) {
+            reasons.add("it is from an EARLIER capture, because the newest holds less");
+        }
+        lacking(recovery, best, history.series()).ifPresent(reasons::add);
+        recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy()) && history.series().isCurrent(copy))
+            .limit(NAMED)
             .forEach(copy -> reasons.add(copy + " has a bad checkpoint"));
         if (best.lacksUnproven() > 0) {
             reasons.add("other copies hold " + English.count(best.lacksUnproven(), "undecided record") + " that " + best.copy()
@@ -71,10 +76,11 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
     }
 
     /** What the other copies lack; empty if there are none. */
-    private static Optional<String> lacking(Recovery recovery, Recovery.Ranked best) {
-        List<Recovery.Ranked> others = recovery.ranking().stream().filter(copy -> !copy.copy().equals(best.copy())).toList();
+    private static Optional<String> lacking(Recovery recovery, Recovery.Ranked best, Series series) {
+        List<Recovery.Ranked> others = recovery.ranking().stream()
+            .filter(copy -> !copy.copy().equals(best.copy()) && series.isCurrent(copy.copy())).toList();
         if (others.isEmpty()) {
-            return Optional.of("the only copy here");
+            return Optional.of(series.hasSeveralTimes() ? "the only copy of the newest capture" : "the only copy here");
         }
         Map<Long, List<String>> byNumber = new LinkedHashMap<>();
         others.stream().filter(copy -> copy.lacksProven() > 0)

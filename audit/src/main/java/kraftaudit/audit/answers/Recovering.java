@@ -17,12 +17,12 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.VoterSpan;
 
 /** Ranks copies by what recovering from them would lose. */
 public final class Recovering {
@@ -86,17 +86,19 @@ public final class Recovering {
             .filter(newest -> !newest.usable()).isPresent();
         List<CopyHistory> byTip = new ArrayList<>(history.copies());
         byTip.sort(Comparator.comparing(Copies::tip).reversed().thenComparing(this::role).thenComparing(bad::test)
-            .thenComparing(copy -> copy.id().name()));
-        Optional<CopyHistory> best = recommended(byTip);
+            .thenComparing(copy -> !history.series().isCurrent(copy.id().name())).thenComparing(copy -> copy.id().name()));
+        List<CopyHistory> current = byTip.stream().filter(copy -> history.series().isCurrent(copy.id().name())).toList();
+        // An earlier capture is the better source only if the disks have lost something since.
+        Optional<CopyHistory> best = recommended(current).filter(this::holdsProven).or(() -> recommended(byTip));
         List<Recovery.Ranked> ranking = byTip.stream().map(copy -> ranked(copy, best)).toList();
-        List<String> equals = best.isEmpty() ? List.of() : byTip.stream()
+        List<String> equals = best.isEmpty() ? List.of() : current.stream()
             .filter(copy -> copy != best.get() && Copies.tip(copy).equals(Copies.tip(best.get()))
             && role(copy) == role(best.get()) && holdsProven(copy) && !bad.test(copy))
             .map(copy -> copy.id().name()).toList();
         List<Voter> voters = lastProven.flatMap(VoterSpan::voters).map(VoterSet::voters).orElse(List.of());
         return new Recovery(ranking, best.map(copy -> copy.id().name()), equals, lastProven,
             voters.stream().filter(v -> !Copies.of(history, v).isEmpty()).toList(),
-            voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(byTip),
+            voters.stream().filter(v -> Copies.of(history, v).isEmpty()).toList(), provenEnd, rest(current),
             everAppended.isEmpty(), history.copies().stream().filter(bad).map(copy -> copy.id().name()).toList());
     }
 

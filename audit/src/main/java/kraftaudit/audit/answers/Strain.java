@@ -12,9 +12,9 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.Evidence;
 import kraftaudit.replay.Proof;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.Step;
 
@@ -98,7 +98,9 @@ public record Strain(Assumption assumption, String copy, String why) {
         int lastEpoch = copy.held().lastEpoch().orElse(-1);
         String why = file.isEmpty() ? "its quorum-state is missing" : state.isEmpty() ? "its quorum-state is unreadable"
             : state.get().leaderEpoch() < lastEpoch
-            ? "its quorum-state is at epoch " + state.get().leaderEpoch() + ", its log at " + lastEpoch : "";
+            ? "its quorum-state is at epoch " + state.get().leaderEpoch() + ", its log at " + lastEpoch
+            : state.get().leaderEpoch() == lastEpoch && state.get().leaderId().isEmpty()
+                ? "its quorum-state names no leader for its last records, so it was written anew" : "";
         return why.isEmpty() || copy.held().isEmpty() ? Optional.empty()
             : Optional.of(new Strain(Assumption.QUORUM_STATE_KEPT, copy.id().name(), why));
     }

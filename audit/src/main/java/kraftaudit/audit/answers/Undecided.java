@@ -10,6 +10,7 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
+import kraftaudit.replay.copy.EpochRange;
 
 /**
  * What these copies do not decide, and what would.
@@ -38,8 +39,21 @@ public record Undecided(List<String> things, String reason) implements Answer {
             return new Undecided(List.of("epoch " + later.get().epoch()),
                 "a new copy of node " + later.get().id() + " may show what it wrote as the leader");
         }
+        Optional<String> loose = history.main().filter(branch -> !branch.undecidedBeforeGaps().isEmpty())
+            .map(Undecided::beforeGaps);
+        if (things.isEmpty() && loose.isPresent()) {
+            return new Undecided(List.of(loose.get()), "a copy that holds the records after them may decide it");
+        }
+        loose.ifPresent(things::add);
         return new Undecided(things, unused(history).map(why -> "--high-watermark " + why).orElseGet(() ->
             things.isEmpty() ? everything(history) : wouldDecide(history, recovery, stopped)));
+    }
+
+    /** Such as {@code the last 12 records before a gap}. */
+    public static String beforeGaps(Branch branch) {
+        List<EpochRange> ranges = branch.undecidedBeforeGaps();
+        return "the last " + English.count(ranges.stream().mapToLong(range -> range.endOffset() - range.baseOffset()).sum(),
+            "record") + " before " + (ranges.size() == 1 ? "a gap" : ranges.size() + " gaps");
     }
 
     /** The given high watermark and why it decided nothing; empty if none was given, or it was used. */

@@ -139,16 +139,16 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
             .mapToLong(CapturedFile::length).sum();
         remark(() -> "found " + capture.directories().size() + " log directories with " + files + " files, of which "
             + ProgressLine.bytes(bytes) + " are read, and " + capture.others().size() + " files and folders beside them");
-        if (capture.directories().size() >= MANY && !output.quiet()) {
-            CommandLineTool.problem(spec.commandLine().getErr(), capture.directories().size()
-                + " log directories are treated as one capture; `audit --each` audits every folder on its own");
-            spec.commandLine().getErr().flush();
-        }
         CaptureInput loaded;
         try (ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
             loaded = Pipe.load(capture, settings, drawsProgress() ? line : Pipe.Progress.NONE, hashes);
         }
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
+        boolean oneSeries = loaded.clusters().size() == 1 && loaded.clusters().get(0).series().hasSeveralTimes();
+        if (capture.directories().size() >= MANY && !oneSeries) {
+            tellOfMissing(List.of(capture.directories().size()
+                + " log directories are treated as one capture; `audit --each` audits every folder on its own"));
+        }
         return loaded;
     }
 

@@ -33,7 +33,7 @@ public final class Compare {
 
     private static List<Comparison.ClaimedTwice> claimedTwice(CaptureHistory history) {
         SortedMap<Integer, List<Comparison.Claim>> claims = new TreeMap<>();
-        for (CopyHistory copy : history.copies()) {
+        for (CopyHistory copy : history.series().newest()) {
             copy.id().nodeId().ifPresent(id -> claims.computeIfAbsent(id, i -> new ArrayList<>())
                 .add(new Comparison.Claim(copy.id().name(), copy.id().directoryId(),
                     copy.id().directoryId().map(directory -> votes(history, id, directory)).orElse(false))));

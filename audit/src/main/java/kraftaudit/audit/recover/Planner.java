@@ -160,7 +160,7 @@ public final class Planner {
         BiConsumer<CopyId, DirectoryScan> add = (id, scan) -> scan.directory().files().forEach(file ->
             folders.computeIfAbsent(id.nodeId().orElse(-1), node -> new HashSet<>())
                 .add(file.ownName().replaceFirst("\\.[0-9a-f]{32}-stray$", "-stray")));
-        cluster.copies().forEach(one -> add.accept(one.id(), one.scan()));
+        cluster.series().newest().forEach(one -> add.accept(one.id(), one.scan()));
         cluster.others().forEach(one -> add.accept(one.id(), one.scan()));
         return folders.entrySet().stream().anyMatch(node -> state.partitionsOn(node.getKey())
             .anyMatch(name -> node.getValue().contains(name + "-stray") && !node.getValue().contains(name)));

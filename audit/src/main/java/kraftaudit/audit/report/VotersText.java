@@ -8,25 +8,26 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import kraftaudit.audit.answers.BeyondCopies;
-import kraftaudit.audit.answers.Recovering;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.CommittedVoters;
+import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
+import kraftaudit.audit.answers.Undecided;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.Evidence;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 
 /** Committed voters as text: ranges of high watermarks, the voters, and the proofs. */
 public final class VotersText {
@@ -133,7 +134,7 @@ public final class VotersText {
             : "";
         return "everything below offset " + branch.provenEnd()
             + (branch.provenEnd() <= branch.held().endOffset() ? " of " + branch.held().endOffset() : ", beyond every log here,")
-            + " is proven" + exposed;
+            + " is proven" + exposed + (branch.undecidedBeforeGaps().isEmpty() ? "" : ", except " + Undecided.beforeGaps(branch));
     }
 
     /** The proofs of that bound. */

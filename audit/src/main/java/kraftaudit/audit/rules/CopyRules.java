@@ -65,7 +65,7 @@ final class CopyRules {
 
     private static void claimed(ClusterInput input, Verdict verdict) {
         SortedMap<Integer, List<CopyHistory>> byId = new TreeMap<>();
-        input.cluster().copies().forEach(r -> r.id().nodeId()
+        input.cluster().series().newest().forEach(r -> r.id().nodeId()
             .ifPresent(id -> byId.computeIfAbsent(id, i -> new ArrayList<>()).add(r)));
         byId.forEach((id, copies) -> {
             verdict.examined(copies.size());
@@ -133,7 +133,10 @@ final class CopyRules {
     }
 
     private static int highestEpoch(CopyHistory copy) {
-        int noted = copy.scan().quorumState().flatMap(FileReading::value).map(QuorumState::leaderEpoch).orElse(Integer.MAX_VALUE);
+        // Without a leader for its last records, the file was written anew, and the node may have known a later epoch.
+        int noted = copy.scan().quorumState().flatMap(FileReading::value)
+            .filter(state -> state.leaderId().isPresent() || state.leaderEpoch() > Copies.tip(copy).epoch())
+            .map(QuorumState::leaderEpoch).orElse(Integer.MAX_VALUE);
         return Math.max(noted, copy.held().lastEpoch().orElse(0));
     }
 
@@ -164,9 +167,10 @@ final class CopyRules {
 
     private static void within(CaptureHistory cluster, Verdict verdict) {
         Recovery recovery = Recovering.recovery(cluster);
-        List<Recovery.Ranked> voters = recovery.ranking().stream()
+        List<Recovery.Ranked> current = recovery.ranking().stream().filter(r -> cluster.series().isCurrent(r.copy())).toList();
+        List<Recovery.Ranked> voters = current.stream()
             .filter(r -> r.role() == Recovery.Role.VOTER || r.role() == Recovery.Role.OTHER_VOTER).toList();
-        List<Recovery.Ranked> observers = recovery.ranking().stream().filter(r -> r.role() == Recovery.Role.OBSERVER).toList();
+        List<Recovery.Ranked> observers = current.stream().filter(r -> r.role() == Recovery.Role.OBSERVER).toList();
         if (voters.isEmpty() || observers.isEmpty()) {
             return;
         }
@@ -222,7 +226,7 @@ final class CopyRules {
             verdict.notApplicable("no voters are proven");
             return;
         }
-        if (input.cluster().copies().size() == 1 && !recovery.majorityHere()) {
+        if (input.cluster().series().current().size() == 1 && !recovery.majorityHere()) {
             // A single copy is usually examined for its own sake, so this is not a finding.
             verdict.undecided("whether records were committed that no copy here holds: " + recovery.present().size() + " of "
                 + set.get().ids().size()
@@ -272,7 +276,7 @@ final class CopyRules {
         long exposed = input.cluster().main().map(Branch::exposedEnd).orElse(0L);
         Set<String> lacking = recovery.ranking().stream()
             .filter(copy -> copy.lacksProven() > Math.max(0, recovery.provenEnd() - exposed))
-            .map(Recovery.Ranked::copy).collect(Collectors.toSet());
+            .map(Recovery.Ranked::copy).filter(input.cluster().series()::isCurrent).collect(Collectors.toSet());
         // The last of these records can have been committed by the voters of that time or by later ones.
         List<VoterSet> sets = new ArrayList<>(List.of(last));
         input.cluster().main().map(main -> main.state().voters()).ifPresent(voters -> {

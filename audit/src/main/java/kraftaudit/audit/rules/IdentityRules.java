@@ -64,7 +64,7 @@ final class IdentityRules {
             return;
         }
         Map<List<Integer>, List<CopyHistory>> byVoters = new LinkedHashMap<>();
-        for (CopyHistory copy : input.cluster().copies()) {
+        for (CopyHistory copy : input.cluster().series().current()) {
             copy.scan().quorumState().flatMap(FileReading::value).filter(state -> !state.currentVoters().isEmpty())
                 .ifPresent(state -> {
                 verdict.examined();
@@ -206,7 +206,9 @@ final class IdentityRules {
             // Two copies of one log are two versions of one directory, which R04 reports.
             long logs = input.clusters().stream().flatMap(c -> c.copies().stream())
                 .filter(r -> nodes.stream().anyMatch(n -> n.id().equals(r.id()))).count();
-            if (distinct > 1 || nodes.size() > 1 && logs <= 1) {
+            long times = input.clusters().stream().filter(c -> c.series().hasSeveralTimes())
+                .mapToLong(c -> c.series().of(nodes.get(0).id().nodeId().orElse(-1)).size()).sum();
+            if (distinct > 1 || nodes.size() > Math.max(1, times) && logs <= 1) {
                 List<CapturedFile> files = nodes.stream().flatMap(n -> n.scan().metaProperties().stream()).map(FileReading::file)
                     .toList();
                 verdict.broken(distinct > 1 ? VIOLATION : IRREGULAR, nodes.get(1).where(), "directory id " + id, distinct > 1

@@ -24,7 +24,7 @@ final class MissedVoters {
             verdict.notApplicable("the nodes were stopped, and a process that starts reads its whole log");
             return;
         }
-        for (CopyHistory copy : input.cluster().copies()) {
+        for (CopyHistory copy : input.cluster().series().current()) {
             verdict.examined();
             if (input.cluster().conflict() || copy.held().divergence(main.held()).isEmpty()) {
                 continue;

@@ -120,8 +120,8 @@ final class NodeRules {
         last.value().map(VoterSet::voters).orElse(List.of())
             .forEach(v -> byId.computeIfAbsent(v.id(), i -> new ArrayList<>()).add(v));
         byId.forEach((id, voters) -> {
-            List<CopyHistory> copies = input.cluster().copies().stream().filter(r -> r.id().nodeId().equals(OptionalInt.of(id)))
-                .toList();
+            List<CopyHistory> copies = input.cluster().series().current().stream()
+                .filter(r -> r.id().nodeId().equals(OptionalInt.of(id))).toList();
             List<DirectoryId> named = voters.stream().map(Voter::directoryId).filter(d -> !d.isZero()).toList();
             if (copies.isEmpty() || named.isEmpty()) {
                 return;

@@ -11,11 +11,11 @@ import kraftaudit.audit.answers.Leader;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.Evidence;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.LogState;
 
 /** Epochs with their leaders on every branch, and what is proven on the main branch. */
 final class QuorumLanes {
@@ -48,7 +48,6 @@ final class QuorumLanes {
         Map<Integer, Leader> known = Leader.all(history, branch);
         List<EpochRange> ranges = branch.held().ranges();
         long fork = branch.forkOffset().orElse(0);
-        long proven = branch.provenHeldEnd();
         for (int i = 0; i < ranges.size(); i++) {
             EpochRange range = ranges.get(i);
             if (range.endOffset() <= fork) {
@@ -67,7 +66,8 @@ final class QuorumLanes {
             Locator locator = leader.filter(l -> l.event().at().offset() >= from).map(Places::locator)
                 .orElse(Locator.offset(branch.copies().isEmpty() ? "" : branch.copies().get(0), from));
             Status status = branch.isMain() && !history.conflict()
-                ? from < proven ? Status.PROVEN : Status.UNPROVEN : history.statusOfAll(from, range.endOffset(), range.epoch());
+                ? branch.isProven(from) ? Status.PROVEN : Status.UNPROVEN
+                : history.statusOfAll(from, range.endOffset(), range.epoch());
             items.add(new Item(Kind.EPOCH, from, range.endOffset(), from == range.baseOffset() ? begun : -1, ended,
                 Optional.of(status), label, locator));
         }
@@ -88,6 +88,15 @@ final class QuorumLanes {
         // A checkpoint may prove what is above a gap but nothing about the records held below it.
         long held = main.held().ranges().stream().filter(s -> s.endOffset() > main.provenHeldEnd() && s.baseOffset() < proven)
             .mapToLong(s -> Math.max(s.baseOffset(), main.provenHeldEnd())).findFirst().orElse(proven);
+        for (EpochRange loose : main.undecidedBeforeGaps()) {
+            if (loose.baseOffset() > start) {
+                items.add(new Item(Kind.PROVEN, start, loose.baseOffset(), -1, -1, Optional.of(Status.PROVEN),
+                    "proven committed below " + loose.baseOffset(), Locator.offset(copy, loose.baseOffset() - 1)));
+            }
+            start = loose.endOffset();
+            items.add(new Item(Kind.UNPROVEN, loose.baseOffset(), start, -1, -1, Optional.of(Status.UNPROVEN),
+                "undecided: the leader changed in the gap that follows", Locator.offset(copy, loose.baseOffset())));
+        }
         if (held > start) {
             items.add(new Item(Kind.PROVEN, start, held, -1, -1, Optional.of(Status.PROVEN),
                 "proven committed below " + proven + (held == proven ? " · " + kinds : ""), Locator.offset(copy, held - 1)));

@@ -7,8 +7,8 @@ import kraftaudit.reader.identity.DirectoryId;
 /**
  * The name and identity of a copied log directory.
  *
- * @param name        name in reports: {@code node1}; {@code node1@LABEL} if several directories have the same node id; the
- *                    label if the node id is unknown
+ * @param name        name in reports: {@code node1}; if several directories have the same node id, {@code node1@} and the
+ *                    date, folder or label that tells them apart; the label if the node id is unknown
  * @param label       path of the folder below the given PATH
  * @param nodeId      from meta.properties
  * @param directoryId from meta.properties

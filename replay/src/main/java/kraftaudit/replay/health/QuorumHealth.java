@@ -164,7 +164,7 @@ public final class QuorumHealth {
         Optional<VoterSet> voters = main.spans().isEmpty() ? Optional.empty() : main.spans().get(main.spans().size() - 1)
             .voters();
         for (int voter : voters.map(set -> List.copyOf(set.ids())).orElse(List.of())) {
-            history.copies().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter))
+            history.series().current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter))
                 && lastRun(copy).isPresent())
                 .max(Comparator.comparingLong(copy -> lastRun(copy).orElseThrow().lastTimestamp()))
                 .ifPresent(newest::add);
@@ -200,7 +200,7 @@ public final class QuorumHealth {
 
     /** Whether two copies reach the end of the log, so that they were not taken one after the other from running nodes. */
     private boolean othersEndTogether(Run end) {
-        return history.copies().stream().flatMap(copy -> lastRun(copy).stream())
+        return history.series().current().stream().flatMap(copy -> lastRun(copy).stream())
             .filter(run -> end.lastTimestamp() - run.lastTimestamp() <= Thresholds.SECOND).count() > 1;
     }
 
