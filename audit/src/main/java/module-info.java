@@ -18,6 +18,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.compare;
     exports kraftaudit.audit.files;
     exports kraftaudit.audit.recover;
+    exports kraftaudit.audit.replicas;
     exports kraftaudit.audit.report;
     exports kraftaudit.audit.rules;
     exports kraftaudit.audit.timeline;

@@ -7,5 +7,6 @@ module kraftaudit.reader {
     exports kraftaudit.reader.capture;
     exports kraftaudit.reader.event;
     exports kraftaudit.reader.identity;
+    exports kraftaudit.reader.node;
     exports kraftaudit.reader.record;
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.CapturedNodes;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.NothingFound;
@@ -109,7 +110,8 @@ public final class Pipe {
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
         List<CaptureHistory> clusters = Replay.replay(scans, settings.profile(), settings.options());
+        CapturedNodes nodes = new CapturedNodes(clusters, capture.others());
         return new CaptureInput(capture, clusters, settings.profile(), settings.schemas(), files, clusters.stream()
-            .map(cluster -> new Analysis(cluster, settings.schemas(), settings.profile(), progress::examined)).toList());
+            .map(cluster -> new Analysis(cluster, settings.schemas(), settings.profile(), progress::examined, nodes)).toList());
     }
 }

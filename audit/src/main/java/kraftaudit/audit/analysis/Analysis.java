@@ -11,8 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.IntConsumer;
+import kraftaudit.audit.replicas.CapturedNodes;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
@@ -40,6 +44,7 @@ public final class Analysis {
     private final Schemas schemas;
     private final Profile profile;
     private final IntConsumer progress;
+    private final CapturedNodes nodes;
     private Walked walked;
 
     private record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
@@ -48,7 +53,8 @@ public final class Analysis {
     }
 
     /** @param progress gets the percentage of the log that was walked; it may throw to end the work */
-    public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress) {
+    public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes) {
+        this.nodes = nodes;
         this.cluster = cluster;
         this.schemas = schemas;
         this.profile = profile;
@@ -56,11 +62,21 @@ public final class Analysis {
     }
 
     public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile) {
-        this(cluster, schemas, profile, percent -> { });
+        this(cluster, schemas, profile, percent -> { }, new CapturedNodes(List.of(cluster), List.of()));
     }
 
     public CaptureHistory cluster() {
         return cluster;
+    }
+
+    /** The newest copy of each node, with all its log directories and its settings. */
+    public List<NodeCopy> nodes() {
+        return nodes.newest(cluster);
+    }
+
+    /** The server.properties of the capture that belong to this cluster, by node id, also of nodes without a copy. */
+    public SortedMap<Integer, ServerSettings> settings() {
+        return nodes.settings(cluster);
     }
 
     /** What the other answers cover. */
@@ -140,7 +156,9 @@ public final class Analysis {
     }
 
     private Walked walk(Branch main) throws IOException {
-        HealthObserver observer = new HealthObserver(broker -> OptionalInt.empty());
+        Map<Integer, ServerSettings> settings = settings();
+        HealthObserver observer = new HealthObserver(broker -> settings.containsKey(broker) ? settings.get(broker).minIsr()
+            : OptionalInt.empty());
         Journal journal = new Journal(0);
         List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
         ClusterWalk.Result result = walk(main, List.of(observer, journal), checkpoints);

@@ -200,6 +200,9 @@ public final class CaptureFinder {
         byDirectory.forEach((directory, members) -> {
             List<CapturedFile> found = Duplicates.resolve(members.stream().map(p -> {
                 FileNames.Named named = FileNames.file(FolderListing.nameOf(p.real()), false);
+                if (named.kind() == FileKind.FOREIGN && p.own().endsWith(".properties")) {
+                    return p.file(FileKind.SERVER_SETTINGS, "");
+                }
                 return p.file(anyFile ? renamed(named.kind(), FolderListing.nameOf(p.real())) : named.kind(), named.note());
             }).sorted(BY_NAME).toList());
             if (found.stream().anyMatch(f -> anyFile ? f.kind().used() : isLog(f.kind()))) {

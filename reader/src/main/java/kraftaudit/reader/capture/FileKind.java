@@ -26,11 +26,13 @@ public enum FileKind {
     LOCK(false, "lock file: says nothing about the time of the copy"),
     DELETED(false, "renamed for deletion"),
     TEMPORARY(false, "left over from a write or rename that did not finish"),
-    TOPIC_DIRECTORY(false, "directory of a topic partition: not opened, not judged"),
+    TOPIC_DIRECTORY(false, "directory of a topic partition: only small files and batch headers are read"),
     SYMBOLIC_LINK(false, "symbolic link: not followed"),
     UNREADABLE(false, "not readable"),
     ALMOST(false, "the name is almost that of a metadata log file"),
-    FOREIGN(false, "not a file of a KRaft log directory");
+    FOREIGN(false, "not a file of a KRaft log directory"),
+    SERVER_SETTINGS(false, "settings of a node: only harmless keys are used"),
+    PARTITION_LISTING(false, "what kraft-audit collect noted about partition folders");
 
     private final boolean used;
     private final String description;
@@ -40,7 +42,7 @@ public enum FileKind {
         this.description = description;
     }
 
-    /** Whether the audit reads files of this kind. */
+    /** Whether files of this kind are read as part of the metadata log. */
     public boolean used() {
         return used;
     }

@@ -29,6 +29,7 @@ public final class FileNames {
         entry("bootstrap.checkpoint", FileKind.BOOTSTRAP_CHECKPOINT),
         entry(".kafka_cleanshutdown", FileKind.CLEAN_SHUTDOWN),
         entry(COPY_NOTES, FileKind.COPY_NOTES),
+        entry("kraft-audit-partitions.txt", FileKind.PARTITION_LISTING),
         entry(".lock", FileKind.LOCK),
         entry("recovery-point-offset-checkpoint", FileKind.BROKER_CHECKPOINT),
         entry("log-start-offset-checkpoint", FileKind.BROKER_CHECKPOINT),
@@ -52,6 +53,8 @@ public final class FileNames {
         "(?i)^copy of |( ?\\([0-9]+\\)| - copy( \\([0-9]+\\))?|_copy)(?=\\.[a-z]+$|$)"
             + "|(~|\\.bak|\\.old|\\.orig|\\.save|\\.saved|\\.copy|\\.txt|\\.gz|\\.zst|\\.lz4|\\.xz|\\.bz2|\\.zip|\\.[0-9]+)$");
     private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|lz4|xz|bz2|zip)$");
+    private static final Pattern SETTINGS =
+        Pattern.compile("(server|broker|controller|kafka|strimzi|node)[-_.0-9]*\\.properties");
     private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]+-[0-9]+");
     private static final Pattern TOPIC_RENAMED = Pattern.compile("[a-zA-Z0-9._-]+-[0-9]+\\.[0-9a-f]{32}-(delete|future|stray)");
     /** What browsers and file managers add. An ending like .bak is different: somebody took that file away from Kafka. */
@@ -252,6 +255,9 @@ public final class FileNames {
     }
 
     private static Named foreign(String name, boolean amongLogFiles) {
+        if (SETTINGS.matcher(name).matches()) {
+            return new Named(FileKind.SERVER_SETTINGS);
+        }
         if (isArchive(name)) {
             return new Named(FileKind.FOREIGN, "archive: not opened");
         }

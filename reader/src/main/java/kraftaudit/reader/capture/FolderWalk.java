@@ -315,9 +315,22 @@ final class FolderWalk {
                 return LOG_DIRECTORY;
             }
             if (segment) {
-                return FileNames.isTopicFolder(own) && !FileNames.isLikeMetadataFolder(own) ? TOPIC : LOG_DIRECTORY;
+                boolean ofTopic = FileNames.isTopicFolder(own) || entries.stream().anyMatch(Role::namesTopic);
+                return ofTopic && !FileNames.isLikeMetadataFolder(own) ? TOPIC : LOG_DIRECTORY;
             }
             return broker ? BROKER : PLAIN;
+        }
+
+        /** Messages must not be read as metadata, whatever their folder was renamed to. */
+        private static boolean namesTopic(Entry entry) {
+            if (entry.type() != Type.FILE || !entry.name().equals("partition.metadata") || entry.length() > 100) {
+                return false;
+            }
+            try {
+                return Files.readString(entry.path()).matches("(?s).*topic_id: (?!A{21}Q)[\\w-]{22}\\s*");
+            } catch (IOException unreadable) {
+                return false;
+            }
         }
     }
 }

@@ -1,5 +1,7 @@
 package kraftaudit.reader.identity;
 
+import java.util.Map;
+import java.util.Optional;
 import kraftaudit.reader.capture.CapturedFile;
 
 /**
@@ -46,5 +48,26 @@ public final class IdentityFiles {
     /** What was noted while the directory was copied. This is not one of Kafka's files. */
     public static FileReading<CopyNotes> copyNotes(CapturedFile file) {
         return SmallFile.read(file, CopyNotesFile::decode);
+    }
+
+    /** The bytes of a leader-epoch-checkpoint that was read already. */
+    public static FileReading<LeaderEpochs> leaderEpochsOf(CapturedFile file, byte[] bytes) {
+        return SmallFile.read(file, bytes, LeaderEpochsFile::decode);
+    }
+
+    /** The topic id in the bytes of a partition.metadata; empty if Kafka refuses them. */
+    public static Optional<DirectoryId> topicIdOf(CapturedFile file, byte[] bytes) {
+        return SmallFile.read(file, bytes, PartitionMetadataReading::decode).value()
+            .flatMap(metadata -> DirectoryId.parse(metadata.topicId()));
+    }
+
+    /** One of a broker's *-offset-checkpoint files, by names such as {@code orders-3}. */
+    public static FileReading<Map<String, Long>> offsets(CapturedFile file) {
+        return SmallFile.read(file, OffsetCheckpointFile::decode);
+    }
+
+    /** server.properties. Values that can be secret are dropped. */
+    public static FileReading<ServerSettings> settings(CapturedFile file) {
+        return SmallFile.read(file, ServerSettings::decode);
     }
 }

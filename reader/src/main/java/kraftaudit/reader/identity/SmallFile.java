@@ -65,6 +65,10 @@ final class SmallFile {
         } catch (IOException failure) {
             return notRead(file, "a file that can be read", SystemReason.of(failure));
         }
+        return read(file, bytes, decoder);
+    }
+
+    static <T> FileReading<T> read(CapturedFile file, byte[] bytes, Decoder<T> decoder) {
         if (bytes.length > LONGEST) {
             return notRead(file, "at most " + LONGEST + " bytes", "a longer file");
         }

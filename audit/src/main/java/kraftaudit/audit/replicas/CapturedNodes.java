@@ -1,0 +1,80 @@
+package kraftaudit.audit.replicas;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopies;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+
+/** The nodes of a capture, by cluster. The directories of one node can have different cluster ids. Thread-safe. */
+public final class CapturedNodes {
+    private final List<CaptureHistory> clusters;
+    private final List<CapturedFile> others;
+    private NodeCopies found;
+
+    /** @param others the files outside the clusters' directories */
+    public CapturedNodes(List<CaptureHistory> clusters, List<CapturedFile> others) {
+        this.clusters = List.copyOf(clusters);
+        this.others = List.copyOf(others);
+    }
+
+    private synchronized NodeCopies found() {
+        if (found == null) {
+            found = NodeCopies.of(clusters.stream().flatMap(CapturedNodes::scans).toList(), others);
+        }
+        return found;
+    }
+
+    private static Stream<DirectoryScan> scans(CaptureHistory cluster) {
+        return Stream.concat(cluster.copies().stream().map(CopyHistory::scan),
+            cluster.others().stream().map(CaptureHistory.OtherDirectory::scan));
+    }
+
+    public List<CaptureHistory> clusters() {
+        return clusters;
+    }
+
+    /** Every copy of every node of a cluster. */
+    public List<NodeCopy> all(CaptureHistory cluster) {
+        Set<DirectoryScan> own = Collections.newSetFromMap(new IdentityHashMap<>());
+        scans(cluster).forEach(own::add);
+        return found().nodes().stream().filter(node -> node.disks().stream().flatMap(disk -> disk.scan().stream()).findFirst()
+            .map(own::contains).orElse(cluster == clusters.get(0))).toList();
+    }
+
+    /** The newest copy of each node, by id. */
+    public List<NodeCopy> newest(CaptureHistory cluster) {
+        Map<Integer, List<NodeCopy>> byId = all(cluster).stream()
+            .collect(Collectors.groupingBy(NodeCopy::id, TreeMap::new, Collectors.toList()));
+        Comparator<NodeCopy> age = Comparator.comparingLong(NodeCopy::lastTime).thenComparing(NodeCopy::hasFolders)
+            .thenComparing(node -> node.disks().get(0).label());
+        return byId.entrySet().stream().flatMap(same -> same.getKey() < 0 ? same.getValue().stream()
+            : Stream.of(Collections.max(same.getValue(), age))).toList();
+    }
+
+    /** Settings that belong to no copy. Among several clusters nobody knows whose they are. */
+    public List<FileReading<ServerSettings>> loose() {
+        return clusters.size() == 1 ? found().loose() : List.of();
+    }
+
+    /** The settings of a cluster's nodes, by id. */
+    public SortedMap<Integer, ServerSettings> settings(CaptureHistory cluster) {
+        SortedMap<Integer, ServerSettings> byId = new TreeMap<>();
+        loose().forEach(file -> file.value().ifPresent(settings -> settings.nodeId().ifPresent(id -> byId.put(id, settings))));
+        newest(cluster).forEach(node -> node.settings().ifPresent(settings -> byId.put(node.id(), settings)));
+        return Collections.unmodifiableSortedMap(byId);
+    }
+}

@@ -1,0 +1,114 @@
+package kraftaudit.reader.node;
+
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.MetaProperties;
+
+/** One log directory of a node. Its partition folders are read at the first question. Thread-safe. */
+public final class Disk {
+    private static final Set<FileKind> AT_THE_TOP = EnumSet.of(FileKind.META_PROPERTIES, FileKind.BROKER_CHECKPOINT,
+        FileKind.TOPIC_DIRECTORY, FileKind.BOOTSTRAP_CHECKPOINT, FileKind.COPY_NOTES);
+
+    private final String label;
+    private final String place;
+    private final Optional<DirectoryScan> scan;
+    private final List<CapturedFile> files;
+    private final Map<FileKind, List<CapturedFile>> byKind;
+    private final boolean hasLog;
+    private DiskContents contents;
+
+    /** @param scan empty for a directory that has neither meta.properties nor a metadata log */
+    Disk(String label, Optional<DirectoryScan> scan, List<CapturedFile> seen) {
+        this.label = label;
+        this.scan = scan;
+        place = seen.stream().filter(file -> AT_THE_TOP.contains(file.kind())).map(file -> parent(file.name()))
+            .min(Comparator.comparingInt(String::length)).orElse(label);
+        files = seen.stream().filter(file -> parent(file.name()).equals(place)).toList();
+        byKind = files.stream().collect(Collectors.groupingBy(CapturedFile::kind, Collectors.toUnmodifiableList()));
+        hasLog = scan.filter(DirectoryScan::hadLog).isPresent();
+    }
+
+    static String parent(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
+    }
+
+    /** Its name in reports. */
+    public String label() {
+        return label;
+    }
+
+    /** How the names of its files begin; empty if it is the only PATH. */
+    String place() {
+        return place;
+    }
+
+    public Optional<DirectoryScan> scan() {
+        return scan;
+    }
+
+    /** What lies directly in it. */
+    public List<CapturedFile> files() {
+        return files;
+    }
+
+    List<CapturedFile> all(FileKind kind) {
+        return byKind.getOrDefault(kind, List.of());
+    }
+
+    public Optional<MetaProperties> meta() {
+        return scan.flatMap(DirectoryScan::metaProperties).flatMap(FileReading::value);
+    }
+
+    public OptionalInt nodeId() {
+        return meta().map(MetaProperties::nodeId).orElse(OptionalInt.empty());
+    }
+
+    public Optional<String> clusterId() {
+        return meta().flatMap(MetaProperties::clusterId);
+    }
+
+    public Optional<DirectoryId> id() {
+        return meta().flatMap(MetaProperties::directoryId);
+    }
+
+    public Optional<CopyNotes> notes() {
+        return scan.flatMap(DirectoryScan::copyNotes).flatMap(FileReading::value);
+    }
+
+    public boolean hasMetadataLog() {
+        return hasLog;
+    }
+
+    /** Whether a broker has kept partitions in it. */
+    public boolean servedBroker() {
+        return byKind.containsKey(FileKind.BROKER_CHECKPOINT) || byKind.containsKey(FileKind.TOPIC_DIRECTORY);
+    }
+
+    /** Whether partition folders were copied or listed. */
+    public boolean hasFolders() {
+        return byKind.containsKey(FileKind.TOPIC_DIRECTORY) || byKind.containsKey(FileKind.PARTITION_LISTING);
+    }
+
+    public boolean stoppedInOrder() {
+        return byKind.containsKey(FileKind.CLEAN_SHUTDOWN);
+    }
+
+    public synchronized DiskContents contents() {
+        if (contents == null) {
+            contents = DiskContents.read(this);
+        }
+        return contents;
+    }
+}

@@ -1,0 +1,163 @@
+package kraftaudit.reader.node;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.IdentityFiles;
+import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.reader.node.PartitionFolder.Flaw;
+
+/** Gathers what is known about one partition folder, from the disk or from the listing of {@code collect}. */
+final class FolderReading {
+    static final String TOPIC_ID = "partition.metadata";
+    static final String EPOCHS = "leader-epoch-checkpoint";
+    private static final int LONGEST_SMALL_FILE = 4 << 20;
+    private static final int TIME_ENTRY = 12;
+
+    private final CapturedFile file;
+    private final FolderName name;
+    private final List<Long> segments = new ArrayList<>();
+    private final List<Flaw> flaws = new ArrayList<>();
+    private Optional<DirectoryId> topicId = Optional.empty();
+    private List<LeaderEpochs.Start> epochs = List.of();
+    private long end;
+    private boolean exact;
+    private int lastEpoch = -1;
+
+    FolderReading(CapturedFile file, FolderName name) {
+        this.file = file;
+        this.name = name;
+    }
+
+    /** @param clean whether the broker stopped in order */
+    FolderReading fromDisk(boolean clean) {
+        String[] names = file.kind() == FileKind.TOPIC_DIRECTORY ? file.path().toFile().list() : null;
+        if (names == null) {
+            unread("");
+            return this;
+        }
+        for (String own : names) {
+            if (own.equals(TOPIC_ID) || own.equals(EPOCHS)) {
+                readSmall(own);
+            }
+            base(own).ifPresent(segments::add);
+        }
+        Collections.sort(segments);
+        exact = !segments.isEmpty();
+        int last = segments.size() - 1;
+        while (last >= 0 && !readTail(segments.get(last), clean)) {
+            last--;
+        }
+        return this;
+    }
+
+    private static OptionalLong base(String own) {
+        try {
+            return own.length() == 24 && own.startsWith("0") && own.endsWith(".log")
+                ? OptionalLong.of(Long.parseLong(own, 0, 20, 10)) : OptionalLong.empty();
+        } catch (NumberFormatException notSegment) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private void readSmall(String own) {
+        try (RandomAccessFile in = SegmentHeaders.open(file.path().resolve(own))) {
+            byte[] bytes = new byte[(int) Math.min(in.length(), LONGEST_SMALL_FILE + 1)];
+            in.readFully(bytes);
+            small(own, bytes);
+        } catch (IOException unreadable) {
+            unread(own);
+        }
+    }
+
+    void unread(String own) {
+        flaws.add(new Flaw(Flaw.Type.UNREAD, own, 0));
+    }
+
+    void small(String own, byte[] bytes) {
+        boolean parsed;
+        if (own.equals(TOPIC_ID)) {
+            topicId = IdentityFiles.topicIdOf(file, bytes);
+            parsed = topicId.isPresent();
+        } else {
+            Optional<LeaderEpochs> read = IdentityFiles.leaderEpochsOf(file, bytes).value();
+            epochs = read.map(LeaderEpochs::starts).orElse(List.of());
+            parsed = read.isPresent();
+        }
+        if (!parsed) {
+            flaws.add(new Flaw(bytes.length > LONGEST_SMALL_FILE ? Flaw.Type.UNREAD : Flaw.Type.MALFORMED, own, 0));
+        }
+    }
+
+    /** A file that is known only by name and length. They come in the order of their names. */
+    void listed(String own, long length) {
+        base(own).ifPresent(base -> {
+            exact = segments.isEmpty() && length == 0;
+            segments.add(base);
+            end = Math.max(end, base + Long.signum(length));
+        });
+    }
+
+    /** Returns false if the segment has no batch, so that the last one is in an earlier segment. */
+    private boolean readTail(long base, boolean clean) {
+        end = Math.max(end, base);
+        boolean found = false;
+        try (SegmentHeaders headers = new SegmentHeaders(file.path(), base)) {
+            headers.skipTowards(Long.MAX_VALUE);
+            for (Optional<SegmentHeaders.Header> next = headers.next(); next.isPresent(); next = headers.next()) {
+                end = Math.max(end, next.get().end());
+                lastEpoch = next.get().epoch();
+                found = true;
+            }
+            // A crash or a copy can catch a write halfway. Kafka cuts that off.
+            boolean halfWritten = !clean && headers.flaw().filter(flaw -> flaw.type() == Flaw.Type.TORN).isPresent();
+            headers.flaw().filter(flaw -> !halfWritten).ifPresent(flaws::add);
+            exact &= headers.isAtEnd() || halfWritten;
+            if (found && clean && name.mark() == FolderName.Mark.NONE) {
+                checkTimeIndex(SegmentHeaders.name(base, ".timeindex"));
+            }
+            return found || !exact || halfWritten && base != segments.get(segments.size() - 1);
+        } catch (IOException unreadable) {
+            unread(SegmentHeaders.name(base, ".log"));
+            exact = false;
+            return true;
+        }
+    }
+
+    private void checkTimeIndex(String own) throws IOException {
+        if (file.path().resolve(own).toFile().length() > TIME_ENTRY) {
+            try (RandomAccessFile index = SegmentHeaders.open(file.path().resolve(own))) {
+                byte[] last = new byte[TIME_ENTRY];
+                index.seek(index.length() - TIME_ENTRY);
+                index.readFully(last);
+                if (Arrays.equals(last, new byte[TIME_ENTRY])) {
+                    flaws.add(new Flaw(Flaw.Type.UNTRIMMED_INDEX, own, 0));
+                }
+            }
+        }
+    }
+
+    PartitionFolder finish(OffsetCheckpoints offsets) {
+        // The checkpoints go by name, so beside a renamed folder the line can be its namesake's.
+        String key = name.mark() == FolderName.Mark.NONE ? name.partition() : "";
+        OptionalLong highWatermark = offsets.highWatermark(key);
+        if (!exact && flaws.isEmpty()) {
+            end = Math.max(end, Math.max(highWatermark.orElse(0), offsets.recoveryPoint(key)));
+            epochs.forEach(start -> end = Math.max(end, start.startOffset()));
+            epochs.stream().filter(start -> start.startOffset() < end).forEach(start -> lastEpoch = start.epoch());
+        }
+        long start = Math.min(end, Math.max(segments.isEmpty() ? 0 : segments.get(0), offsets.logStart(key)));
+        flaws.sort(Comparator.comparing(Flaw::file));
+        return new PartitionFolder(file, name, topicId, epochs, segments,
+            new PartitionFolder.Extent(start, end, exact, lastEpoch), highWatermark, flaws);
+    }
+}

@@ -1,0 +1,127 @@
+package kraftaudit.reader.node;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.IdentityFiles;
+import kraftaudit.reader.identity.ServerSettings;
+
+/**
+ * The nodes of a capture. No file says which log directories and settings belong together, so their ids decide, and then how
+ * near they lie to each other.
+ *
+ * @param loose settings that belong to no copy
+ */
+public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>> loose) {
+    /** The log directories of the example settings that come with Kafka. */
+    private static final Set<String> EXAMPLES = Set.of("/tmp/kafka-logs", "/tmp/kraft-combined-logs", "/tmp/kraft-broker-logs",
+        "/tmp/kraft-controller-logs");
+
+    /** @param others the files outside the scanned directories */
+    public static NodeCopies of(List<DirectoryScan> scans, List<CapturedFile> others) {
+        List<Disk> disks = new ArrayList<>();
+        scans.forEach(scan -> disks.add(new Disk(scan.directory().label(), Optional.of(scan), scan.directory().files())));
+        others.stream().filter(file -> file.kind() == FileKind.BROKER_CHECKPOINT).map(file -> Disk.parent(file.name())).distinct()
+            .forEach(place -> disks.add(new Disk(place, Optional.empty(),
+                others.stream().filter(file -> Disk.parent(file.name()).equals(place)).toList())));
+        disks.sort(Comparator.comparing((Disk disk) -> !disk.hasMetadataLog()).thenComparing(Disk::label));
+        List<FileReading<ServerSettings>> settings = Stream.concat(others.stream(),
+                scans.stream().flatMap(scan -> scan.directory().files().stream()))
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS).map(IdentityFiles::settings)
+            .filter(file -> !isExample(file, disks)).toList();
+        List<List<Disk>> groups = new ArrayList<>();
+        for (Disk disk : disks) {
+            groups.stream().filter(group -> !disk.hasMetadataLog() && fits(disk, group, disks, settings))
+                .max(Comparator.comparingInt((List<Disk> group) -> nearness(disk.place(), group))
+                    .thenComparing(group -> group.get(0).clusterId().equals(disk.clusterId())))
+                .ifPresentOrElse(group -> group.add(disk), () -> groups.add(new ArrayList<>(List.of(disk))));
+        }
+        Map<List<Disk>, List<FileReading<ServerSettings>>> owned = new IdentityHashMap<>();
+        List<FileReading<ServerSettings>> loose = new ArrayList<>();
+        for (FileReading<ServerSettings> file : settings) {
+            List<List<Disk>> owners = owners(file, groups, settings);
+            owners.forEach(group -> owned.computeIfAbsent(group, key -> new ArrayList<>()).add(file));
+            if (owners.isEmpty()) {
+                loose.add(file);
+            }
+        }
+        return new NodeCopies(groups.stream().map(group -> new NodeCopy(group, nearest(owned.getOrDefault(group, List.of()),
+            group))).toList(), List.copyOf(loose));
+    }
+
+    private static List<String> directories(FileReading<ServerSettings> file) {
+        return file.value().map(ServerSettings::directories).orElse(List.of());
+    }
+
+    private static String place(FileReading<ServerSettings> file) {
+        return Disk.parent(file.file().name());
+    }
+
+    private static boolean isExample(FileReading<ServerSettings> file, List<Disk> disks) {
+        return place(file).matches("(.*/)?(config|kafka)(/kraft)?") && !Collections.disjoint(EXAMPLES, directories(file))
+            && disks.stream().allMatch(disk -> NodeCopy.match(directories(file), disk).isEmpty());
+    }
+
+    private static boolean fits(Disk disk, List<Disk> group, List<Disk> all, List<FileReading<ServerSettings>> settings) {
+        Disk first = group.get(0);
+        String parent = Disk.parent(disk.place());
+        boolean beside = parent.equals(Disk.parent(first.place()));
+        if (beside && settings.stream().anyMatch(file -> place(file).equals(parent)
+            && Stream.of(disk, first).allMatch(one -> NodeCopy.match(directories(file), one).isPresent()))) {
+            return true;
+        }
+        if (disk.nodeId().isPresent() && first.nodeId().isPresent()) {
+            return disk.nodeId().equals(first.nodeId()) && (disk.clusterId().equals(first.clusterId()) || beside)
+                && (disk.id().isEmpty() || group.stream().noneMatch(other -> other.id().equals(disk.id())));
+        }
+        List<Disk> siblings = all.stream().filter(other -> Disk.parent(other.place()).equals(parent)).toList();
+        return beside && disk.servedBroker() && first.servedBroker()
+            && siblings.stream().filter(Disk::hasMetadataLog).count() <= 1
+            && siblings.stream().flatMapToInt(other -> other.nodeId().stream()).distinct().count() <= 1;
+    }
+
+    /** How many folders a place shares with the nearest of some directories. */
+    private static int nearness(String place, List<Disk> group) {
+        String[] parts = place.split("/");
+        return group.stream().mapToInt(disk -> Arrays.mismatch(parts, disk.place().split("/")))
+            .map(same -> same < 0 ? parts.length : same).max().orElse(0);
+    }
+
+    private static List<List<Disk>> owners(FileReading<ServerSettings> file, List<List<Disk>> groups,
+        List<FileReading<ServerSettings>> all) {
+        String place = place(file);
+        OptionalInt id = file.value().map(ServerSettings::nodeId).orElse(OptionalInt.empty());
+        List<List<Disk>> below = groups.stream().filter(group -> place.isEmpty()
+            || group.stream().anyMatch(disk -> (disk.place() + "/").startsWith(place + "/"))).toList();
+        // The only settings that lie with a node's directory are its own, even if they have another id.
+        if (below.size() == 1 && all.stream().filter(other -> place(other).equals(place)).count() == 1
+            && below.get(0).stream().anyMatch(disk -> disk.place().equals(place) || id.isEmpty()
+                || NodeCopy.match(directories(file), disk).isPresent() || !place.isEmpty())) {
+            return below;
+        }
+        List<List<Disk>> named = groups.stream()
+            .filter(group -> id.isPresent() && group.stream().anyMatch(disk -> disk.nodeId().equals(id))).toList();
+        int best = named.stream().mapToInt(group -> nearness(place, group)).max().orElse(0);
+        return named.stream().filter(group -> nearness(place, group) == best).toList();
+    }
+
+    /** Empty if files that are equally near disagree. */
+    private static Optional<FileReading<ServerSettings>> nearest(List<FileReading<ServerSettings>> files, List<Disk> group) {
+        int best = files.stream().mapToInt(file -> nearness(place(file), group)).max().orElse(0);
+        List<FileReading<ServerSettings>> near = files.stream().filter(file -> nearness(place(file), group) == best).toList();
+        return near.stream().map(file -> file.value().map(ServerSettings::values)).distinct().count() == 1
+            ? Optional.of(near.get(0)) : Optional.empty();
+    }
+}

@@ -1,0 +1,67 @@
+package kraftaudit.reader.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.reader.batch.Run;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.ServerSettings;
+
+/**
+ * All log directories of one node at one time.
+ *
+ * @param disks that of the metadata log first
+ */
+public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> settingsFile) {
+
+    public NodeCopy {
+        disks = List.copyOf(disks);
+    }
+
+    public Optional<ServerSettings> settings() {
+        return settingsFile.flatMap(FileReading::value);
+    }
+
+    /** By meta.properties; the settings decide if those disagree or are missing. -1 if nothing says it. */
+    public int id() {
+        int[] ids = disks.stream().flatMapToInt(disk -> disk.nodeId().stream()).distinct().toArray();
+        return ids.length == 1 ? ids[0]
+            : settings().map(ServerSettings::nodeId).orElse(OptionalInt.empty()).orElse(ids.length == 0 ? -1 : ids[0]);
+    }
+
+    public boolean hasFolders() {
+        return disks.stream().anyMatch(Disk::hasFolders);
+    }
+
+    /** The log directories that the settings name, that of the metadata log first. */
+    public List<String> configured() {
+        return settings().map(ServerSettings::directories).orElse(List.of());
+    }
+
+    /** Where a directory is on the node, if the capture tells. */
+    public Optional<String> path(Disk disk) {
+        return disk.notes().map(CopyNotes::folder).or(() -> configured().size() == 1 && disks.size() == 1
+            ? Optional.of(configured().get(0)) : match(configured(), disk));
+    }
+
+    /** The only path that ends most like the name of the copy. */
+    static Optional<String> match(List<String> paths, Disk disk) {
+        String label = "/" + disk.label();
+        for (int from = 0; from >= 0; from = label.indexOf('/', from + 1)) {
+            String ending = label.substring(from);
+            List<String> alike = paths.stream().filter(path -> path.replace('\\', '/').endsWith(ending)).toList();
+            if (alike.size() == 1) {
+                return Optional.of(alike.get(0));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The timestamp of the last record in its metadata log, or -1. */
+    public long lastTime() {
+        return disks.get(0).scan().stream().flatMap(scan -> scan.segments().stream())
+            .flatMap(segment -> segment.regions().stream()).filter(Run.class::isInstance)
+            .mapToLong(run -> ((Run) run).lastTimestamp()).reduce(-1, (earlier, later) -> later);
+    }
+}

@@ -1,0 +1,148 @@
+package kraftaudit.reader.node;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
+import kraftaudit.reader.batch.BatchHeader;
+
+/** Moves over the batch headers of one segment of a topic. It reads nothing of the records between them. */
+final class SegmentHeaders implements AutoCloseable {
+    private static final int MAGIC_AT = 16;
+    private static final int MAX_TIMESTAMP_AT = 35;
+    private static final int PRODUCER_AT = 43;
+    private static final int TRANSACTIONAL = 0x10;
+    private static final int INDEX_ENTRY = 8;
+
+    private final Path folder;
+    private final long base;
+    private final RandomAccessFile file;
+    private final long length;
+    private final ByteBuffer bytes = ByteBuffer.allocate(BatchHeader.LENGTH);
+    private long position;
+    private long offset;
+    private Optional<PartitionFolder.Flaw> flaw = Optional.empty();
+
+    /** @param transaction the producer id if the batch is part of a transaction, otherwise -1 */
+    record Header(long offset, long end, int epoch, int count, boolean control, long transaction, long firstTime, long lastTime) {
+    }
+
+    SegmentHeaders(Path folder, long base) throws IOException {
+        this.folder = folder;
+        this.base = base;
+        offset = base;
+        file = open(folder.resolve(name(base, ".log")));
+        length = file.length();
+    }
+
+    static String name(long base, String ending) {
+        String digits = Long.toString(base);
+        return "0".repeat(20 - digits.length()) + digits + ending;
+    }
+
+    /** Follows no link, and opens no pipe. */
+    static RandomAccessFile open(Path path) throws IOException {
+        if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException("not a regular file");
+        }
+        return new RandomAccessFile(path.toFile(), "r");
+    }
+
+    /** Skips to a batch before an offset, if the offset index names one and the segment confirms it. */
+    void skipTowards(long wanted) throws IOException {
+        long entry = indexed(wanted);
+        if (entry != 0) {
+            position = (int) entry;
+            // An entry has the last offset of all batches that were appended together.
+            boolean confirmed = next().filter(header -> header.end() - 1 <= base + (entry >> 32)).isPresent();
+            position = confirmed ? (int) entry : 0;
+            offset = base;
+            flaw = Optional.empty();
+        }
+    }
+
+    /** The last useful entry but one, since the last can be that of a torn batch; 0 if there is none. */
+    private long indexed(long wanted) {
+        try (RandomAccessFile index = open(folder.resolve(name(base, ".index")))) {
+            long low = 0;
+            long high = index.length() / INDEX_ENTRY;
+            // The index of a running broker ends in zeros; any other is settled by its last entry.
+            for (long at = high - 1; low < high; at = (low + high) >>> 1) {
+                long entry = entry(index, at);
+                if ((int) entry > 0 && (int) entry < length && base + (entry >> 32) < wanted) {
+                    low = at + 1;
+                } else {
+                    high = at;
+                }
+            }
+            long found = low == 0 ? 0 : entry(index, Math.max(0, low - 2));
+            return (int) found > 0 && base + (found >> 32) < wanted ? found : 0;
+        } catch (IOException noIndex) {
+            return 0;
+        }
+    }
+
+    private long entry(RandomAccessFile index, long at) throws IOException {
+        index.seek(at * INDEX_ENTRY);
+        index.readFully(bytes.array(), 0, INDEX_ENTRY);
+        return bytes.getLong(0);
+    }
+
+    /** Empty at the end, at a flaw, and at a message format from before Kafka 0.11. */
+    Optional<Header> next() throws IOException {
+        if (isAtEnd()) {
+            return Optional.empty();
+        }
+        if (length - position < BatchHeader.LENGTH) {
+            return stop(PartitionFolder.Flaw.Type.TORN);
+        }
+        file.seek(position);
+        file.readFully(bytes.array());
+        long first = BatchHeader.baseOffset(bytes, 0);
+        long size = BatchHeader.PREFIX + (long) BatchHeader.batchLength(bytes, 0);
+        if (size == BatchHeader.PREFIX && first == 0) {
+            return stop(PartitionFolder.Flaw.Type.TORN);
+        }
+        boolean follows = first >= offset && first - base <= Integer.MAX_VALUE && size > BatchHeader.PREFIX;
+        if (follows && (bytes.get(MAGIC_AT) & ~1) == 0) {
+            return Optional.empty();
+        }
+        long end = first + BatchHeader.lastOffsetDelta(bytes, 0) + 1;
+        int count = BatchHeader.recordCount(bytes, 0);
+        if (!follows || bytes.get(MAGIC_AT) != 2 || size < BatchHeader.LENGTH || end <= first || count < 0
+            || count > end - first) {
+            return stop(PartitionFolder.Flaw.Type.BAD_HEADER);
+        }
+        if (size > length - position) {
+            return stop(PartitionFolder.Flaw.Type.TORN);
+        }
+        position += size;
+        offset = end;
+        int attributes = BatchHeader.attributes(bytes, 0);
+        long last = bytes.getLong(MAX_TIMESTAMP_AT);
+        return Optional.of(new Header(first, end, BatchHeader.epoch(bytes, 0), count, (attributes & BatchHeader.CONTROL) != 0,
+            (attributes & TRANSACTIONAL) == 0 ? -1 : bytes.getLong(PRODUCER_AT),
+            Math.min(last, BatchHeader.baseTimestamp(bytes, 0)), last));
+    }
+
+    private Optional<Header> stop(PartitionFolder.Flaw.Type type) {
+        flaw = Optional.of(new PartitionFolder.Flaw(type, name(base, ".log"), position));
+        return Optional.empty();
+    }
+
+    boolean isAtEnd() {
+        return position >= length;
+    }
+
+    Optional<PartitionFolder.Flaw> flaw() {
+        return flaw;
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}
