@@ -9,9 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
-import kraftaudit.written.BigLogs.Shape;
+import kraftaudit.production.Production;
 import kraftaudit.written.BigLogs;
+import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -73,14 +75,27 @@ final class Captures {
 
     /** A real log, followed again and again by those of its batches that begin with a registration or a feature level. */
     Path registrations(Path segment, int megabytes) throws IOException {
-        Path capture = folder.resolve("registrations-" + megabytes);
+        return repeated(folder.resolve("registrations-" + megabytes), segment, megabytes, REPEATED::contains);
+    }
+
+    /** A production week, {@code usual} or {@code large}. */
+    Path week(String size) throws IOException {
+        Path capture = folder.resolve("week-" + size);
+        if (!Files.exists(Path.of(capture + ".truth.json"))) {
+            Production.main(capture.toString(), size);
+        }
+        return capture;
+    }
+
+    /** A real segment, and then again and again its data batches that begin with one of some record types. */
+    Path repeated(Path capture, Path segment, int megabytes, IntPredicate types) throws IOException {
         return made(capture, () -> {
             byte[] real = Files.readAllBytes(segment);
             List<MutableRecordBatch> batches = new ArrayList<>();
             MemoryRecords.readableRecords(ByteBuffer.wrap(real)).batches().forEach(batches::add);
             long end = batches.get(batches.size() - 1).nextOffset();
             int epoch = batches.get(batches.size() - 1).partitionLeaderEpoch();
-            batches.removeIf(batch -> batch.isControlBatch() || !REPEATED.contains((int) batch.iterator().next().value().get(1)));
+            batches.removeIf(batch -> batch.isControlBatch() || !types.test(batch.iterator().next().value().get(1)));
             ByteBuffer log = ByteBuffer.allocate(megabytes << 20).put(real);
             for (int i = 0; log.remaining() >= batches.get(i).sizeInBytes(); i = (i + 1) % batches.size()) {
                 MutableRecordBatch batch = batches.get(i);

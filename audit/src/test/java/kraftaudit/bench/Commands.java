@@ -42,6 +42,7 @@ public final class Commands {
         switch (args[0]) {
             case "start" -> commands.start();
             case "audit" -> commands.audit();
+            case "week" -> commands.week();
             case "state" -> commands.state();
             case "hashes" -> commands.hashes();
             case "sizes" -> commands.sizes();
@@ -104,6 +105,23 @@ public final class Commands {
                 List.of("env", "JDK_JAVA_OPTIONS=-Xmx2g", launcher, "changes", large));
             print(group, "state, 1,000,000 partitions in 10 GiB, -Xmx2g");
         }
+    }
+
+    /** Production weeks beside the hash of all their files, and the busy log of a real node beside Kafka's tool. */
+    private void week() throws IOException, InterruptedException {
+        for (String size : List.of("usual", "large")) {
+            Path week = captures.week(size);
+            Map<String, List<String>> group = new LinkedHashMap<>();
+            group.put("kraft-audit audit, " + size + " week, -Xmx1g", ours(week, "-Xmx1g"));
+            group.put("sha256sum", List.of("find", week.toString(), "-type", "f", "-exec", "sha256sum", "{}", "+"));
+            print(group, "sha256sum");
+        }
+        Path repeated = captures.repeated(captures.folder().resolve("combined-256"),
+            Path.of("samples/snapshots/node1/__cluster_metadata-0/00000000000000000000.log"), 256, type -> true);
+        Map<String, List<String>> group = new LinkedHashMap<>();
+        group.put("kraft-audit audit, 256 MiB that repeat a combined node", ours(repeated));
+        group.put("kafka-dump-log --cluster-metadata-decoder", dumpLog(repeated, "--cluster-metadata-decoder"));
+        print(group, "kafka-dump-log --cluster-metadata-decoder");
     }
 
     /** With the hash of every file. */

@@ -10,6 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -138,30 +142,30 @@ public final class Reader {
     }
 
     /**
-     * Runs the work in this thread and in {@code threads - 1} others. What one of them throws is thrown here when all have
-     * ended.
+     * Runs the work in this thread and in {@code threads - 1} others. What one of them throws is thrown here.
      */
     private static void inParallel(int threads, Runnable work) {
-        List<Thread> others = new ArrayList<>();
-        List<Throwable> thrown = java.util.Collections.synchronizedList(new ArrayList<>());
-        for (int i = 1; i < threads; i++) {
-            Thread other = new Thread(work, "scan-" + i);
-            other.setDaemon(true);
-            other.setUncaughtExceptionHandler((thread, failure) -> thrown.add(failure));
-            others.add(other);
-            other.start();
-        }
-        work.run();
+        ExecutorService pool = Executors.newCachedThreadPool(task -> {
+            Thread thread = new Thread(task, "scan");
+            thread.setDaemon(true);
+            return thread;
+        });
         try {
-            for (Thread other : others) {
-                other.join();
+            List<Future<?>> others = new ArrayList<>();
+            for (int i = 1; i < threads; i++) {
+                others.add(pool.submit(work));
+            }
+            work.run();
+            for (Future<?> other : others) {
+                other.get();
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while files were scanned", stopped);
-        }
-        if (!thrown.isEmpty()) {
-            throw new IllegalStateException("a scan failed", thrown.get(0));
+        } catch (ExecutionException failed) {
+            throw new IllegalStateException("a scan failed", failed.getCause());
+        } finally {
+            pool.shutdown();
         }
     }
 }

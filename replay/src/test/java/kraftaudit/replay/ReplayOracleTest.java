@@ -61,6 +61,10 @@ class ReplayOracleTest {
             // Kafka forgets what is below the checkpoint; we do not.
             assertSameState(kafka, kafka.checkpoint().map(id -> Math.max(0, id.offset() - 1)).orElse(0L), copy.state());
         }
+        if (copy.held().startOffset() > 0) {
+            // Kafka cannot load this log without its checkpoint.
+            return;
+        }
         try (KafkaReplay kafka = new KafkaReplay(directory.resolve("__cluster_metadata-0"), folder.resolve("log"), false)) {
             assertSameState(kafka, 0, copy.state());
         }
@@ -78,10 +82,11 @@ class ReplayOracleTest {
                 CopyHistory longest = history.copy(branch.copies().get(0)).orElseThrow();
                 if (longest.scan().directory().label().equals(directory.getFileName().toString())) {
                     try (KafkaReplay kafka = new KafkaReplay(directory.resolve("__cluster_metadata-0"), folder.resolve("log"),
-                        false)) {
+                        longest.held().startOffset() > 0)) {
                         assertEquals(kafka.endOffset(), branch.held().endOffset());
                         // Before the first record, the zero checkpoint of another copy can say more than this copy's.
-                        long first = LongStream.range(0, kafka.endOffset()).filter(o -> kafka.votersAt(o).isPresent()).findFirst()
+                        long first = LongStream.range(kafka.checkpoint().map(OffsetAndEpoch::offset).orElse(0L),
+                            kafka.endOffset()).filter(o -> kafka.votersAt(o).isPresent()).findFirst()
                             .orElse(0);
                         assertSameState(kafka, first, branch.state());
                     }

@@ -23,6 +23,9 @@ import kraftaudit.replay.copy.CopyHistory;
  * if that does not have it, from another copy with the same epoch. One pass over each segment serves all checkpoints.
  */
 final class CheckpointBorders {
+    /** Beyond this many offsets, seeking is faster than reading on. */
+    private static final int FAR = 4000;
+
     /** A checkpoint, and the batch with the last record before its end. */
     record Border(CopyHistory copy, CheckpointFacts checkpoint, Batch batch) {
         /** Whether the checkpoint ends within the batch. */
@@ -65,10 +68,16 @@ final class CheckpointBorders {
         for (Scan segment : holder.scan().segments()) {
             try {
                 Batches batches = Batches.open(segment, ends.firstKey() - 1, ends.lastKey());
+                long sought = 0;
                 while (batches.nextBatch()) {
                     ends.subMap(batches.baseOffset(), false, batches.endOffset(), true).values()
                         .forEach(all -> all.forEach(asked ->
                         borders.add(new Border(asked.copy(), asked.checkpoint(), batches.batch()))));
+                    Long next = ends.higherKey(batches.endOffset());
+                    if (next != null && next - batches.endOffset() > FAR && sought < next) {
+                        sought = next;
+                        batches.seek(segment.regions(), next - 1, ends.lastKey());
+                    }
                 }
             } catch (IOException unreadable) {
                 verdict.undecided("where the batches of " + segment.file().name() + " begin, as it could not be read again");

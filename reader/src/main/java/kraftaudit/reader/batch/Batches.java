@@ -76,6 +76,7 @@ public final class Batches {
 
     /** For a scanned file: the runs of sound batches that are still to be read, and the offsets wanted. */
     private final Deque<Run> runs = new ArrayDeque<>();
+    private Marks marks = Marks.NONE;
     private long from;
     private long to = Long.MAX_VALUE;
     /** Batches before this position are known to be sound. */
@@ -169,6 +170,7 @@ public final class Batches {
         boolean some = scan.regions().stream().anyMatch(r -> r instanceof Run run && run.baseOffset() < to
             && run.endOffset() > from);
         Batches batches = some ? open(scan.file()) : new Batches(scan.file(), ByteBuffer.allocate(0), 0);
+        batches.marks = scan.fingerprints().marks();
         batches.seek(scan.regions(), from, to);
         return batches;
     }
@@ -297,7 +299,7 @@ public final class Batches {
                 if (runs.isEmpty()) {
                     return false;
                 }
-                next = Math.toIntExact(runs.peek().position());
+                next = marks.before(from, runs.peek());
                 soundTo = Math.toIntExact(runs.peek().position() + runs.remove().length());
                 if (soundTo > length) {
                     throw changed(new IndexOutOfBoundsException(soundTo));
@@ -330,15 +332,27 @@ public final class Batches {
         while (next < soundTo) {
             show(next, Math.min(soundTo - next, IdleBatches.LENGTH));
             int at = next - windowFrom;
-            if (soundTo - next < IdleBatches.LENGTH || Cursor.int64(window, at + NO_OP_AT) != NO_OP
-                || Cursor.int32(window, at + BatchHeader.LENGTH_AT) != IdleBatches.LENGTH - BatchHeader.PREFIX
-                || Cursor.int64(window, at) >= to) {
+            int most = (Math.min(soundTo, windowTo) - next) / IdleBatches.LENGTH;
+            // In a run, offsets follow each other.
+            int passed = most == 0 ? 0 : noOps(window, at, (int) Math.max(0, Math.min(most, to - Cursor.int64(window, at))));
+            if (passed == 0) {
                 return false;
             }
-            lookedAt = next;
-            next += IdleBatches.LENGTH;
+            next += passed * IdleBatches.LENGTH;
+            lookedAt = next - IdleBatches.LENGTH;
         }
         return true;
+    }
+
+    /** How many of these sound batches in a row have only a NoOp. */
+    private static int noOps(byte[] in, int from, int most) {
+        int passed = 0;
+        for (int at = from; passed < most && Cursor.int64(in, at + NO_OP_AT) == NO_OP
+            && Cursor.int32(in, at
+            + BatchHeader.LENGTH_AT) == IdleBatches.LENGTH - BatchHeader.PREFIX; at += IdleBatches.LENGTH) {
+            passed++;
+        }
+        return passed;
     }
 
     /** Makes sure that the window has these bytes, or their beginning if they are too many. */
@@ -674,6 +688,8 @@ public final class Batches {
         int offsetDelta = in[at++];
         if (offsetDelta < 0) {
             offsetDelta = offsetDelta & 0x7f | in[at++] << 7;
+            // The batches of a checkpoint have tens of thousands of records.
+            offsetDelta = offsetDelta < 0 ? offsetDelta & 0x3fff | in[at++] << 14 : offsetDelta;
         }
         if (offsetDelta != index << 1 || in[at++] != 1) {
             return false;

@@ -103,12 +103,14 @@ final class FileScan {
             if (at >= nextReport) {
                 report(at);
             }
-            int taken = plainBatches.take(run, at, Math.min(length, nextReport));
+            fingerprints.marks.offer(at, run.endOffset());
+            int stop = Math.min(nextReport, fingerprints.marks.due());
+            int taken = plainBatches.take(run, at, Math.min(length, stop));
             if (taken > at) {
                 batches.skipTo(taken, run.endOffset());
                 lastTimestamp = run.lastTimestamp();
             }
-            more = taken >= nextReport && taken < length;
+            more = taken >= stop && taken < length;
         }
         if (batches.position() >= nextReport) {
             report(batches.position());
@@ -213,7 +215,9 @@ final class FileScan {
             return;
         }
         while (batches.nextRecord()) {
-            record(batches.at());
+            if (!fast || !batches.isUsual() || !plainRecords.count(batches.key(), batches.version())) {
+                record(batches.at());
+            }
         }
     }
 

@@ -22,8 +22,11 @@ public final class Fingerprints {
     private final int shift;
     private final List<Window> windows;
     private final List<Extent> extents;
+    /** Collected in the same pass. They say nothing about equality. */
+    private final Marks marks;
 
-    private Fingerprints(int shift, List<Window> windows, List<Extent> extents) {
+    private Fingerprints(int shift, List<Window> windows, List<Extent> extents, Marks marks) {
+        this.marks = marks;
         this.shift = shift;
         this.windows = List.copyOf(windows);
         this.extents = List.copyOf(extents);
@@ -59,7 +62,11 @@ public final class Fingerprints {
 
     /** The fingerprints of an empty log. */
     public static Fingerprints none() {
-        return new Fingerprints(FIRST_SHIFT, List.of(), List.of());
+        return new Fingerprints(FIRST_SHIFT, List.of(), List.of(), Marks.NONE);
+    }
+
+    Marks marks() {
+        return marks;
     }
 
     /** Windows in which a batch begins, in ascending order. */
@@ -116,7 +123,7 @@ public final class Fingerprints {
         List<Extent> merged = new ArrayList<>();
         parts.stream().flatMap(p -> p.extents.stream()).sorted((x, y) -> Long.compare(x.offset(), y.offset()))
                 .forEach(e -> extend(merged, e));
-        return new Fingerprints(shift, sums.windows(), merged);
+        return new Fingerprints(shift, sums.windows(), merged, Marks.NONE);
     }
 
     /** Adds an extent that begins at or after the start of the last one, and joins the two if they touch. */
@@ -152,6 +159,7 @@ public final class Fingerprints {
 
     /** Collects the sums of one file. */
     static final class Builder {
+        final Marks marks = new Marks();
         private Sums sums = new Sums(FIRST_SHIFT);
         private final List<Extent> extents = new ArrayList<>();
 
@@ -181,7 +189,7 @@ public final class Fingerprints {
         Fingerprints build() {
             List<Extent> merged = new ArrayList<>();
             extents.stream().sorted((x, y) -> Long.compare(x.offset(), y.offset())).forEach(e -> extend(merged, e));
-            return new Fingerprints(sums.shift, sums.windows(), merged);
+            return new Fingerprints(sums.shift, sums.windows(), merged, marks);
         }
     }
 

@@ -1,9 +1,6 @@
 package kraftaudit.reader.batch;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
@@ -21,12 +18,14 @@ final class IdleBatches {
     /** The bits of a timestamp that may differ. */
     static final long TIMES = 0xffff_ffffL;
 
-    private static final VarHandle LONG = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle INT = MethodHandles.byteBufferViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final int WORDS = LENGTH / Long.BYTES;
+    /** Batches copied at a time. Java reads arrays fast from the start, but mapped files only after a while. */
+    private static final int WINDOW = 256;
     /** Bytes 16 to 23 without the checksum. */
     private static final long NOT_CHECKSUM = 0xff00_0000_00ff_ffffL;
 
     private final ByteBuffer bytes;
+    private final long[] words = new long[(WINDOW + 1) * WORDS];
     /** Fields of the current run, which {@link #take} updates. */
     long timestamp;
     long silenceMs;
@@ -48,32 +47,39 @@ final class IdleBatches {
      * @return the number of batches taken
      */
     int take(int first, long next, int most) {
-        final ByteBuffer in = bytes;
+        sum = 0;
+        int taken = 0;
+        // A busy log has few idle batches in a row.
+        for (int window = 8; taken < most; window = Math.min(WINDOW, 4 * window)) {
+            int wanted = Math.min(window, most - taken);
+            bytes.slice(first + taken * LENGTH, (wanted + 1) * LENGTH).asLongBuffer().get(words, 0, (wanted + 1) * WORDS);
+            int alike = compare(next + taken, wanted);
+            taken += alike;
+            if (alike < wanted) {
+                break;
+            }
+        }
+        return taken;
+    }
+
+    /** Compares the batches in the window with its first. The timestamps are at bytes 27 and 35, across words 3 to 5. */
+    private int compare(long next, int most) {
+        final long[] in = words;
         final int[] low = Contribution.BY_BYTE[0];
         final int[] high = Contribution.BY_BYTE[1];
-        final long lengthAndEpoch = (long) LONG.get(in, first + 8);
-        final long magicAndAttributes = (long) LONG.get(in, first + 16) & NOT_CHECKSUM;
-        final int lastOffsetDelta = (int) INT.get(in, first + 23);
-        final long producerId = (long) LONG.get(in, first + 43);
-        final long producer = (long) LONG.get(in, first + 51);
-        final long count = (long) LONG.get(in, first + 59);
-        final long record = (long) LONG.get(in, first + 64);
-        final int epoch = (int) lengthAndEpoch;
+        final int epoch = (int) in[1];
         long last = timestamp;
-        long lastAsStored = (long) LONG.get(in, first + 27);
-        int checksum = (int) INT.get(in, first + 17);
+        long lastAsStored = in[3] << 24 | in[4] >>> 40;
+        int checksum = (int) (in[2] >>> 24);
         long silence = silenceMs;
         long added = 0;
-        int at = first + LENGTH;
+        int at = WORDS;
         int taken = 0;
         for (; taken < most; taken++) {
-            long time = (long) LONG.get(in, at + 27);
-            long odd = (long) LONG.get(in, at) ^ next + taken | (long) LONG.get(in, at + 8) ^ lengthAndEpoch
-                    | (long) LONG.get(in, at + 16) & NOT_CHECKSUM ^ magicAndAttributes
-                    | (int) INT.get(in, at + 23) ^ lastOffsetDelta
-                    | (long) LONG.get(in, at + 35) ^ time | (long) LONG.get(in, at + 43) ^ producerId
-                    | (long) LONG.get(in, at + 51) ^ producer
-                    | (long) LONG.get(in, at + 59) ^ count | (long) LONG.get(in, at + 64) ^ record;
+            long time = in[at + 3] << 24 | in[at + 4] >>> 40;
+            long odd = in[at] ^ next + taken | in[at + 1] ^ in[1] | (in[at + 2] ^ in[2]) & NOT_CHECKSUM
+                | (in[at + 3] ^ in[3]) >>> 40 | (in[at + 4] << 24 | in[at + 5] >>> 40) ^ time | (in[at + 5] ^ in[5]) << 24
+                | in[at + 6] ^ in[6] | in[at + 7] ^ in[7] | in[at + 8] ^ in[8];
             long bits = time ^ lastAsStored;
             if (odd != 0 || (bits & ~TIMES) != 0) {
                 break;
@@ -82,7 +88,7 @@ final class IdleBatches {
             if (bits >>> 16 != 0) {
                 expected ^= Contribution.BY_BYTE[2][(int) bits >>> 16 & 0xff] ^ Contribution.BY_BYTE[3][(int) bits >>> 24];
             }
-            checksum = (int) INT.get(in, at + 17);
+            checksum = (int) (in[at + 2] >>> 24);
             long step = time - last;
             if (checksum != expected || step < 0) {
                 break;
@@ -94,11 +100,11 @@ final class IdleBatches {
             last = time;
             lastAsStored = time;
             added += Fingerprints.mix(next + taken, epoch, LENGTH, checksum);
-            at += LENGTH;
+            at += WORDS;
         }
         timestamp = last;
         silenceMs = silence;
-        sum = added;
+        sum += added;
         return taken;
     }
 

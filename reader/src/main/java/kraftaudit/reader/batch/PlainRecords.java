@@ -71,6 +71,16 @@ final class PlainRecords {
         }
     }
 
+    /** Counts one usual record of a batch that is not plain as a whole. Returns false if its type is not skipped. */
+    boolean count(int key, int version) {
+        boolean skipped = key >= 0 && key < KEYS && version >= 0 && version < VERSIONS && skipLengths[key * VERSIONS
+            + version] == EventDecoder.ANY_LENGTH;
+        if (skipped) {
+            counts[key]++;
+        }
+        return skipped;
+    }
+
     /** Counts {@code more} records that equal the last one taken. */
     void takeAgain(int more) {
         counts[keyOfOne] += more;

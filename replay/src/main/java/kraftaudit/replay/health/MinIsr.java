@@ -22,7 +22,7 @@ final class MinIsr {
     private static final int NOT_SET = -1;
 
     private final IntFunction<OptionalInt> ofFile;
-    private final Map<Entity, Integer> ofTopics = new IdentityHashMap<>();
+    private final Map<Entity, Integer> ofTopics = new IdentityHashMap<>(1 << 10);
     private final Map<Integer, Integer> ofLeaders = new HashMap<>();
     private boolean assumed;
     private long changedAt = -1;

@@ -25,9 +25,9 @@ final class Backfill implements Edit.Sink {
     private final ClusterState state;
     private final ClusterState beforeGap;
     private final Origin origin;
-    private final Map<DirectoryId, Map<Integer, Touches>> partitions = new HashMap<>();
+    private final Map<DirectoryId, PartitionTable<Touches>> partitions = new HashMap<>();
     private DirectoryId lastTopicId;
-    private Map<Integer, Touches> lastTopic;
+    private PartitionTable<Touches> lastTopic;
     private final Set<Object> created = new HashSet<>();
     private final Map<Integer, Patch> brokers = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
@@ -42,6 +42,7 @@ final class Backfill implements Edit.Sink {
 
     /** What the records did to one partition. */
     private static final class Touches {
+        private int number;
         private int slots;
         private int changes;
         private int elections;
@@ -68,16 +69,8 @@ final class Backfill implements Edit.Sink {
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        if (edit.topic() != lastTopicId) {
-            lastTopicId = edit.topic();
-            lastTopic = partitions.computeIfAbsent(lastTopicId, id -> new HashMap<>());
-        }
-        Touches touches = lastTopic.get(edit.partition());
-        if (touches == null) {
-            touches = new Touches();
-            touches.created = edit.creates();
-            lastTopic.put(edit.partition(), touches);
-        }
+        Touches touches = touches(edit.topic(), edit.partition());
+        touches.created |= touches.changes == 0 && edit.creates();
         if (source.offset() == nextElection && edit.elects(unfenced) && (source.baseOffset() <= unfencedAt
             || source.offset() - unfencedAt >= EditReader.SPLIT)) {
             nextElection++;
@@ -109,6 +102,20 @@ final class Backfill implements Edit.Sink {
         if (target.kind() == Kind.BROKER) {
             broker((Integer) target.facts(), edit, source);
         }
+    }
+
+    private Touches touches(DirectoryId topic, int number) {
+        if (topic != lastTopicId) {
+            lastTopicId = topic;
+            lastTopic = partitions.computeIfAbsent(topic, id -> new PartitionTable<>());
+        }
+        Touches touches = lastTopic.get(number);
+        if (touches == null) {
+            touches = new Touches();
+            touches.number = number;
+            lastTopic.put(number, touches);
+        }
+        return touches;
     }
 
     private void byId(Edit edit) {
@@ -163,7 +170,7 @@ final class Backfill implements Edit.Sink {
         partitions.forEach((id, touched) -> {
             if (!created.contains(id)) {
                 NamedEntity topic = state.findOrAdd(Target.byId(Kind.TOPIC, id), Values.UNKNOWN);
-                touched.forEach((number, touches) -> undo(topic, number, touches));
+                touched.all().forEach(touches -> undo(topic, touches.number, touches));
             }
         });
         partitions.clear();
@@ -172,8 +179,7 @@ final class Backfill implements Edit.Sink {
 
     private void clear(PartitionEntity partition) {
         DirectoryId topic = partition.id().orElseThrow();
-        partitions.computeIfAbsent(topic, id -> new HashMap<>()).computeIfAbsent(partition.partition(), number -> new Touches())
-            .slots |= CLEARED;
+        touches(topic, partition.partition()).slots |= CLEARED;
         uncounted.computeIfAbsent(topic, id -> new HashMap<>())
             .put(partition.partition(), partition.partitionState().get(PartitionState.PARTITION_EPOCH));
     }

@@ -74,7 +74,8 @@ public final class CheckpointCheck implements Change.Listener {
             return Optional.empty();
         }
         if (last == null || !isCopy(last, checkpoint)) {
-            lastDifferences = StateDifferences.between(fold.state(), fold.read(checkpoint), StateFold.origin(checkpoint));
+            lastDifferences = fold.agrees(checkpoint, NOT_STATE) ? List.of()
+                : StateDifferences.between(fold.state(), fold.read(checkpoint), StateFold.origin(checkpoint));
             last = checkpoint;
         }
         boolean own = base == null || base.copy().equals(checkpoint.copy());

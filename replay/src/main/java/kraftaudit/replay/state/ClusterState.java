@@ -20,6 +20,7 @@ public final class ClusterState {
     /** The topic that was used last: batches mostly hold the records of one topic after the other. */
     private NamedEntity lastTopic;
     private DirectoryId lastTopicId;
+    private int added;
     /** All topics in the order of reports; empty if that has to be found out. */
     private List<NamedEntity> topics = List.of();
 
@@ -166,7 +167,7 @@ public final class ClusterState {
 
     /** Adds an entity without attributes, in place of any that has its key. */
     NamedEntity add(Target target, Values unset) {
-        NamedEntity entity = new NamedEntity(target, unset);
+        NamedEntity entity = new NamedEntity(target, unset, ++added);
         byKey.get(target.kind()).put(target.key(), entity);
         if (target.kind() == Kind.TOPIC) {
             lastTopicId = null;

@@ -27,7 +27,7 @@ final class Codes {
     }
 
     private static String word(Map<Integer, String> words, int code) {
-        return words.getOrDefault(code, "unknown (" + code + ")");
+        return words.containsKey(code) ? words.get(code) : "unknown (" + code + ")";
     }
 
     static int code(DecodedRecord in, String field) {
@@ -43,7 +43,7 @@ final class Codes {
     }
 
     static String pattern(int code) {
-        return PATTERNS.getOrDefault(code, " (" + word(PATTERNS, code) + " pattern)");
+        return PATTERNS.containsKey(code) ? PATTERNS.get(code) : " (" + word(PATTERNS, code) + " pattern)";
     }
 
     static String permission(DecodedRecord in) {

@@ -2,6 +2,7 @@ package kraftaudit.replay.state;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
@@ -52,7 +53,18 @@ final class EditReader {
     /** @param origin what all its values get */
     ClusterState checkpoint(CheckpointFacts checkpoint, Origin origin) throws IOException {
         ClusterState state = new ClusterState(false);
-        Edit.Sink sink = new StateEditor(state, Change.Listener.NONE, fault -> { });
+        checkpoint(checkpoint, origin, new StateEditor(state, Change.Listener.NONE, fault -> { }));
+        return state;
+    }
+
+    /** False if the checkpoint differs from the state, or may do so. */
+    boolean agrees(CheckpointFacts checkpoint, ClusterState state, Set<String> ignored) throws IOException {
+        Agreement agreement = new Agreement(state, ignored);
+        checkpoint(checkpoint, StateFold.origin(checkpoint), agreement);
+        return agreement.holds();
+    }
+
+    private void checkpoint(CheckpointFacts checkpoint, Origin origin, Edit.Sink sink) throws IOException {
         Batches in = Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE);
         Source source = new Source(in, origin);
         while (in.nextBatch()) {
@@ -60,7 +72,6 @@ final class EditReader {
                 record(in, source, sink);
             }
         }
-        return state;
     }
 
     private void record(Batches in, Source source, Edit.Sink sink) {

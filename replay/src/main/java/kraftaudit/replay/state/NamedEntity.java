@@ -5,15 +5,18 @@ final class NamedEntity extends Entity {
     private static final Origin[] NO_ORIGINS = {};
 
     private final Target target;
+    private final int serial;
     private Values values;
     /** The record that set each value. Replaced and never changed, so that frozen copies share it. */
     private Origin[] origins = NO_ORIGINS;
-    private PartitionTable partitions;
+    private PartitionTable<PartitionEntity> partitions;
     /** Frozen copies have no table, only its size. */
     private int frozenCount;
     private NamedEntity frozen;
 
-    NamedEntity(Target target, Values values) {
+    /** @param serial differs from that of all other entities of its state */
+    NamedEntity(Target target, Values values, int serial) {
+        this.serial = serial;
         this.target = target;
         this.values = values;
     }
@@ -51,7 +54,7 @@ final class NamedEntity extends Entity {
     @Override
     NamedEntity frozen() {
         if (frozen == null || frozen.origins != origins || frozen.frozenCount != partitionCount()) {
-            frozen = new NamedEntity(target, values);
+            frozen = new NamedEntity(target, values, serial);
             frozen.origins = origins;
             frozen.frozenCount = partitionCount();
             frozen.frozen = frozen;
@@ -59,10 +62,14 @@ final class NamedEntity extends Entity {
         return frozen;
     }
 
+    int serial() {
+        return serial;
+    }
+
     /** The partitions of a topic. */
-    PartitionTable partitions() {
+    PartitionTable<PartitionEntity> partitions() {
         if (partitions == null) {
-            partitions = new PartitionTable();
+            partitions = new PartitionTable<>();
         }
         return partitions;
     }

@@ -29,6 +29,9 @@ final class PartitionBytes {
     private final Value.Ids[] lists = new Value.Ids[KEPT];
     private final Value.Directories[] placements = new Value.Directories[KEPT];
     private final DirectoryId[] directories = new DirectoryId[KEPT];
+    private final long[] listKeys = new long[KEPT];
+    private final int[] placementHashes = new int[KEPT];
+    private final int[] scratch = new int[Byte.MAX_VALUE];
     private byte[] in;
     private int at;
     private int end;
@@ -115,20 +118,18 @@ final class PartitionBytes {
     }
 
     private Value ids(int count) {
-        int from = at;
-        at += 4 * count;
-        int place = place(from + 3, 4);
-        Value.Ids known = lists[place];
-        boolean same = known != null && known.count() == count;
-        for (int i = 0; same && i < count; i++) {
-            same = known.get(i) == Cursor.int32(in, from + 4 * i);
+        // Up to three ids below a million are their own key.
+        long key = count <= 3 ? count : -1;
+        for (int i = 0; i < count; i++) {
+            int id = Cursor.int32(in, at);
+            at += 4;
+            scratch[i] = id;
+            key = key < 0 || id >>> 20 != 0 ? -1 : key << 20 | id;
         }
-        if (!same) {
-            int[] ids = new int[count];
-            for (int i = 0; i < count; i++) {
-                ids[i] = Cursor.int32(in, from + 4 * i);
-            }
-            lists[place] = new Value.Ids(ids);
+        int place = (int) (key * 0x9e3779b97f4a7c15L >>> 52);
+        if (key < 0 || listKeys[place] != key) {
+            lists[place] = new Value.Ids(scratch, count);
+            listKeys[place] = key;
         }
         return lists[place];
     }
@@ -139,8 +140,13 @@ final class PartitionBytes {
         }
         int from = at;
         at += 16 * count;
-        int place = place(from + 7, 8);
-        Value.Directories known = placements[place];
+        int hash = 1;
+        for (int i = from + 7; i < at; i += 8) {
+            hash = (hash + in[i]) * 0x9e3779b1;
+        }
+        int place = hash >>> 20;
+        Value.Directories known = placementHashes[place] == hash ? placements[place] : null;
+        placementHashes[place] = hash;
         boolean same = known != null && known.ids().size() == count;
         for (int i = 0; same && i < count; i++) {
             same = isAt(known.ids().get(i), from + 16 * i);
@@ -167,14 +173,5 @@ final class PartitionBytes {
 
     private boolean isAt(DirectoryId id, int from) {
         return id.mostSignificant() == Cursor.int64(in, from) && id.leastSignificant() == Cursor.int64(in, from + 8);
-    }
-
-    /** Hashes every few bytes of the value that was just passed. */
-    private int place(int first, int step) {
-        int hash = 1;
-        for (int i = first; i < at; i += step) {
-            hash = (hash + in[i]) * 0x9e3779b1;
-        }
-        return hash >>> 20;
     }
 }

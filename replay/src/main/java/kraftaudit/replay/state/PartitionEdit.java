@@ -75,8 +75,7 @@ final class PartitionEdit {
         Value[] slots = base.copyOfSlots();
         for (int left = touched; left != 0; left &= left - 1) {
             int slot = Integer.numberOfTrailingZeros(left);
-            Value old = before.get(slot);
-            slots[slot] = old != Value.NONE && given[slot].equals(old) ? old : given[slot];
+            slots[slot] = before.has(slot, given[slot]) ? before.get(slot) : given[slot];
         }
         if (!creates) {
             slots[PartitionState.PARTITION_EPOCH] = plus(slots[PartitionState.PARTITION_EPOCH], 1);
@@ -84,7 +83,17 @@ final class PartitionEdit {
                 slots[PartitionState.LEADER_EPOCH] = plus(slots[PartitionState.LEADER_EPOCH], 1);
             }
         }
-        return new PartitionState(slots, others == null ? base.others() : others.on(base.others()).after());
+        return new PartitionState(slots, others == null ? base.others() : others.on(base.others()).after(), before);
+    }
+
+    /** Whether this is a PartitionRecord with exactly these values. */
+    boolean gives(PartitionState state) {
+        for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
+            if (!state.has(slot, sets(slot) ? given[slot] : Value.NONE)) {
+                return false;
+            }
+        }
+        return creates && others == null && state.others() == Values.NONE;
     }
 
     /** A missing value stays as it is. */

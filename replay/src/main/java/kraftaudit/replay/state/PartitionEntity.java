@@ -6,6 +6,7 @@ import java.util.Arrays;
 final class PartitionEntity extends Entity {
     private final NamedEntity topic;
     private final int number;
+    private final int hash;
     private PartitionState state;
     /** The record that set all values that {@link #later} has no record for. */
     private final Origin first;
@@ -17,6 +18,7 @@ final class PartitionEntity extends Entity {
         this.number = number;
         this.state = state;
         this.first = first;
+        this.hash = super.hashCode();
     }
 
     @Override
@@ -62,6 +64,16 @@ final class PartitionEntity extends Entity {
     @Override
     Origin originAt(int index) {
         return originOfSlot(PartitionState.slot(attribute(index)));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || super.equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
     }
 
     /** Also for a value that was removed. */

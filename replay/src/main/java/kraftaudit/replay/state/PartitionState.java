@@ -38,9 +38,39 @@ public final class PartitionState {
     /** The same values by name, built when a report asks for them. */
     private Values named;
 
+    /** Asked for every record. In a large cluster, each step from one object to the next misses the processor's cache. */
+    private final int leader;
+    private final int isrCount;
+    private final int replicaCount;
+
     PartitionState(Value[] slots, Values others) {
+        this(slots, others, null);
+    }
+
+    /** @param before shares most values; or null */
+    PartitionState(Value[] slots, Values others, PartitionState before) {
         this.slots = slots;
         this.others = others;
+        this.leader = shares(before, LEADER) ? before.leader : leaderOf(slots[LEADER]);
+        this.isrCount = shares(before, ISR) ? before.isrCount : countOf(slots[ISR]);
+        this.replicaCount = shares(before, REPLICAS) ? before.replicaCount : countOf(slots[REPLICAS]);
+    }
+
+    private boolean shares(PartitionState other, int slot) {
+        return other != null && other.slots[slot] == slots[slot];
+    }
+
+    private static int leaderOf(Value value) {
+        return value instanceof Value.Ids id ? id.count() == 0 ? NO_LEADER : id.get(0) : NOT_KNOWN;
+    }
+
+    private static int countOf(Value value) {
+        return value instanceof Value.Ids ids ? ids.count() : NOT_KNOWN;
+    }
+
+    /** Whether a slot has this value. */
+    boolean has(int slot, Value value) {
+        return value == slots[slot] || (slot != ISR || countOf(value) == isrCount) && value.equals(slots[slot]);
     }
 
     private static PartitionState all(Value value) {
@@ -56,7 +86,7 @@ public final class PartitionState {
 
     /** The node id of the leader, {@link #NO_LEADER} or {@link #NOT_KNOWN}. */
     public int leader() {
-        return slots[LEADER] instanceof Value.Ids id ? id.count() == 0 ? NO_LEADER : id.get(0) : NOT_KNOWN;
+        return leader;
     }
 
     /** The leader epoch, or {@link #NOT_KNOWN}. */
@@ -66,12 +96,12 @@ public final class PartitionState {
 
     /** How many replicas are in sync, or {@link #NOT_KNOWN}. */
     public int isrCount() {
-        return slots[ISR] instanceof Value.Ids ids ? ids.count() : NOT_KNOWN;
+        return isrCount;
     }
 
     /** How many replicas are assigned, or {@link #NOT_KNOWN}. */
     public int replicaCount() {
-        return slots[REPLICAS] instanceof Value.Ids ids ? ids.count() : NOT_KNOWN;
+        return replicaCount;
     }
 
     /** The replicas that are known to be in sync. */

@@ -1,36 +1,35 @@
 package kraftaudit.replay.state;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The partitions of a topic by number. Kafka numbers them from 0, so an array finds them fastest. A number far beyond the others,
- * which only a damaged log can have, goes to a map.
+ * Something for each partition of a topic, by number. Kafka numbers them from 0, so an array finds them fastest. A number far
+ * beyond the others goes to a map.
  */
-final class PartitionTable {
+final class PartitionTable<T> {
     private static final int SPARE = 1 << 10;
 
-    private PartitionEntity[] dense = {};
-    private TreeMap<Integer, PartitionEntity> sparse;
+    private Object[] dense = {};
+    private TreeMap<Integer, T> sparse;
     private int count;
 
     /** The partition with a number, or null. */
-    PartitionEntity get(int number) {
+    @SuppressWarnings("unchecked")
+    T get(int number) {
         if (number >= 0 && number < dense.length && dense[number] != null) {
-            return dense[number];
+            return (T) dense[number];
         }
         return sparse == null ? null : sparse.get(number);
     }
 
-    void put(int number, PartitionEntity partition) {
+    void put(int number, T partition) {
         count++;
         if (number >= 0 && number < 2 * count + SPARE) {
             if (number >= dense.length) {
-                PartitionEntity[] larger = new PartitionEntity[Math.max(number + 4, 2 * dense.length)];
-                System.arraycopy(dense, 0, larger, 0, dense.length);
-                dense = larger;
+                dense = Arrays.copyOf(dense, Math.max(number + 4, 2 * dense.length));
             }
             dense[number] = partition;
         } else {
@@ -55,16 +54,15 @@ final class PartitionTable {
     }
 
     /** In the order of their numbers. */
-    List<PartitionEntity> all() {
-        List<PartitionEntity> found = new ArrayList<>(count);
-        for (PartitionEntity partition : dense) {
-            if (partition != null) {
-                found.add(partition);
+    List<T> all() {
+        List<T> found = new ArrayList<>(sparse == null ? List.of() : sparse.headMap(0).values());
+        for (int number = 0; number < dense.length; number++) {
+            if (get(number) != null) {
+                found.add(get(number));
             }
         }
         if (sparse != null) {
-            found.addAll(sparse.values());
-            found.sort(Comparator.comparingInt(Entity::partition));
+            found.addAll(sparse.tailMap(dense.length).values());
         }
         return found;
     }

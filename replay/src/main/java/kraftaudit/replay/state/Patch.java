@@ -34,6 +34,10 @@ final class Patch {
         return index < 0 ? null : values[index];
     }
 
+    String firstName() {
+        return names[0];
+    }
+
     /** The attributes that it sets. */
     List<String> names() {
         return Arrays.asList(names).subList(0, size);

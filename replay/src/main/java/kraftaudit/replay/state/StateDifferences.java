@@ -36,7 +36,7 @@ final class StateDifferences {
     }
 
     private void withPartitions(NamedEntity old, NamedEntity now) {
-        if (old == null || now == null || !old.values().equals(now.values())) {
+        if (old == null || now == null || !old.values().equals(now.values()) || isRenamed(old, now)) {
             compare(old, now);
         }
         int common = 0;
@@ -60,10 +60,18 @@ final class StateDifferences {
         // What was created in a gap is known only by later records.
         boolean created = old == null || now != null && !old.isNamed() && now.isNamed();
         List<Difference> differences = of(created ? Values.NONE : old.values(), now == null ? Values.NONE : now.values());
+        if (old instanceof NamedEntity && now != null && isRenamed(old, now)) {
+            differences.add(new Difference("name", new Value.Text(old.name()), new Value.Text(now.name())));
+        }
         if (!differences.isEmpty()) {
             changes.add(new Change((now == null ? old : now).frozen(),
                 now == null ? Action.DELETED : created ? Action.CREATED : Action.CHANGED, differences, at, at.offset()));
         }
+    }
+
+    /** Only a wrong checkpoint has another name for the id of a topic, or another resource for the id of an ACL. */
+    private static boolean isRenamed(Entity old, Entity now) {
+        return old.isNamed() && now.isNamed() && !old.name().equals(now.name());
     }
 
     static List<Difference> of(Values before, Values after) {

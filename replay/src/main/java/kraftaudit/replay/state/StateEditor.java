@@ -26,7 +26,7 @@ final class StateEditor implements Edit.Sink {
         if (known) {
             faults.accept(new Unreplayable(source.origin(), Unreplayable.Reason.UNDECODABLE, type));
         }
-        listener.changed(new Change(new NamedEntity(Target.named(Kind.UNKNOWN, type), Values.NONE), Action.CHANGED,
+        listener.changed(new Change(new NamedEntity(Target.named(Kind.UNKNOWN, type), Values.NONE, 0), Action.CHANGED,
             List.of(new Difference("record", Value.NONE, new Value.Text(known ? "does not decode" : "not understood"))),
             source.origin(), source.baseOffset()));
     }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
@@ -59,7 +60,7 @@ public final class StateFold implements AutoCloseable {
             .filter(facts -> facts.usable() && (branch.copies().contains(facts.copy()) || leadsTo(facts)))
             .sorted(Comparator.comparing(CheckpointFacts::id)).toList();
         this.reader = new EditReader(schemas.with(profile), new RecordTypes(profile.apiKey(), partitions),
-            checkpoints.size() < 2 ? 0 : checkpoints.get(checkpoints.size() - 1).file().length() / 256);
+            checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length() / 256);
         this.uncounted = new Uncounted(branch.state().transactions(), held);
         this.position = pieces.isEmpty() ? 0 : pieces.get(0).from();
         this.begun = position == 0 && !pieces.isEmpty();
@@ -253,6 +254,10 @@ public final class StateFold implements AutoCloseable {
 
     static Origin origin(CheckpointFacts checkpoint) {
         return new Origin(checkpoint.id().endOffset() - 1, checkpoint.id().epoch(), checkpoint.timestamp(), true);
+    }
+
+    boolean agrees(CheckpointFacts checkpoint, Set<String> ignored) throws IOException {
+        return reader.agrees(checkpoint, state, ignored);
     }
 
     /** The state in a checkpoint, without the log. */

@@ -2,6 +2,7 @@ package kraftaudit.replay.state;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.reader.identity.DirectoryId;
@@ -102,7 +103,15 @@ public sealed interface Value {
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Directories that && ids.equals(that.ids);
+            if (!(other instanceof Directories that) || ids.size() != that.ids.size()) {
+                return false;
+            }
+            for (int i = 0; i < ids.size(); i++) {
+                if (!Objects.equals(ids.get(i), that.ids.get(i))) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         @Override
@@ -136,21 +145,36 @@ public sealed interface Value {
 
     /** Node ids in the order of the record. */
     final class Ids implements Value {
-        private final int[] ids;
+        /** Up to three ids are kept in fields: a large cluster has millions of such lists. */
+        private final int count;
+        private final int first;
+        private final int second;
+        private final int third;
+        /** All ids if there are more; otherwise null. */
+        private final int[] many;
 
         Ids(int... ids) {
-            this.ids = ids;
+            this(ids, ids.length);
+        }
+
+        /** Copies the first ids of an array. */
+        Ids(int[] ids, int count) {
+            this.count = count;
+            this.first = count > 0 ? ids[0] : 0;
+            this.second = count > 1 ? ids[1] : 0;
+            this.third = count > 2 ? ids[2] : 0;
+            this.many = count > 3 ? Arrays.copyOf(ids, count) : null;
         }
 
         /** How many there are. */
         public int count() {
-            return ids.length;
+            return count;
         }
 
         /** Whether a node is among them. */
         public boolean has(int id) {
-            for (int one : ids) {
-                if (one == id) {
+            for (int i = 0; i < count; i++) {
+                if (get(i) == id) {
                     return true;
                 }
             }
@@ -159,33 +183,37 @@ public sealed interface Value {
 
         /** All ids. */
         public IntStream stream() {
-            return Arrays.stream(ids);
+            return IntStream.range(0, count).map(this::get);
         }
 
         /** The id at an index. */
         public int get(int index) {
-            return ids[index];
+            if (index < 0 || index >= count) {
+                throw new ArrayIndexOutOfBoundsException(index);
+            }
+            return index == 0 ? first : index == 1 ? second : index == 2 ? third : many[index];
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Ids that && Arrays.equals(ids, that.ids);
+            return other instanceof Ids that && count == that.count && first == that.first && second == that.second
+                && third == that.third && (many == null || Arrays.equals(many, that.many));
         }
 
         @Override
         public int hashCode() {
-            return Arrays.hashCode(ids);
+            return ((count * 131 + first) * 131 + second) * 131 + third;
         }
 
         /** {@code none} when empty: an empty set of in-sync replicas is a value like any other. */
         @Override
         public String toString() {
-            if (ids.length == 0) {
+            if (count == 0) {
                 return "none";
             }
             StringBuilder text = new StringBuilder();
-            for (int id : ids) {
-                text.append(text.length() == 0 ? "" : ", ").append(id);
+            for (int i = 0; i < count; i++) {
+                text.append(text.length() == 0 ? "" : ", ").append(get(i));
             }
             return text.toString();
         }

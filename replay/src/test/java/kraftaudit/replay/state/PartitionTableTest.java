@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 class PartitionTableTest {
     @Test
     void anEarlyHighNumberIsStillFoundWhenTheOthersReachIt() {
-        PartitionTable table = new PartitionTable();
+        PartitionTable<Integer> table = new PartitionTable<>();
         IntStream.concat(IntStream.of(5000), IntStream.range(0, 6000).filter(number -> number != 5000))
-            .forEach(number -> table.put(number, new PartitionEntity(null, number, PartitionState.UNKNOWN, null)));
-        assertEquals(5000, table.get(5000).partition());
+            .forEach(number -> table.put(number, number));
+        assertEquals(5000, table.get(5000));
         table.remove(5000);
         assertEquals(5999, table.all().size());
     }
