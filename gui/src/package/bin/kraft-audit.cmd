@@ -41,11 +41,16 @@ rem Output is UTF-8. The console keeps its code page for what runs next.
 set "page="
 for /f "tokens=2 delims=:." %%P in ('chcp') do set "page=%%P"
 chcp 65001 >nul
+rem From Java 24 on, native libraries need permission.
+set "native="
+set "drawing="
+if %major% geq 24 set "native=--enable-native-access=ALL-UNNAMED"
+if %major% geq 24 set "drawing=--enable-native-access=com.github.luben.zstd_jni,javafx.graphics --sun-misc-unsafe-memory-access=allow"
 if /i "%~1"=="gui" goto window
-"%java%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
+"%java%" %native% -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "%home%\lib\*" kraftaudit.audit.cli.Main %*
 goto end
 :window
-"%java%" -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*
+"%java%" %drawing% -p "%home%\lib;%home%\window;%home%\window\win" --add-modules kraftaudit.gui -m kraftaudit.audit/kraftaudit.audit.cli.Main %*
 :end
 set "code=%errorlevel%"
 if defined page chcp %page% >nul
