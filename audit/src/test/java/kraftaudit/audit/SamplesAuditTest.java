@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import kraftaudit.audit.rules.Rules;
@@ -97,7 +96,8 @@ class SamplesAuditTest {
         String about = Files.readString(Samples.folder(sample).resolve("about.md"));
         assertEquals(List.of(), weighty(report).stream().filter(finding -> !about.contains(finding.ruleId())).toList());
         assertEquals("not applicable", outcome(report, "M10").word());
-        assertEquals("", report.outcomes().stream().map(RuleOutcome::undecided).reduce("", String::concat));
+        assertEquals("", report.outcomes().stream().filter(outcome -> !about.contains(outcome.rule().id() + " is undecided"))
+            .map(RuleOutcome::undecided).reduce("", String::concat));
     }
 
     /** A rule of severity VIOLATION is broken only in samples whose about.md says so. */

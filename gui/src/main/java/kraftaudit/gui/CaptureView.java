@@ -99,7 +99,7 @@ final class CaptureView extends BorderPane {
 
     private Map<Drawer.Section, Region> pages() {
         Map<Drawer.Section, Region> pages = new EnumMap<>(Drawer.Section.class);
-        pages.put(Drawer.Section.STATE, new StatePane(capture, model, services.background()));
+        pages.put(Drawer.Section.STATE, new StatePane(model));
         pages.put(Drawer.Section.METADATA, new MetadataPane(capture, model, services.background()));
         pages.put(Drawer.Section.RECORD, details);
         pages.put(Drawer.Section.WHY, moment);

@@ -26,6 +26,8 @@ import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.health.Incident;
 
 /** An entry of the list on the left. */
 sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.Changed, Entry.Led, Entry.Noted, Entry.Doubt,
@@ -130,16 +132,25 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
         Map<Entry, Double> places = new LinkedHashMap<>();
         Transitions.of(model.report().cluster()).stream()
             .filter(c -> filter.statuses().contains(c.status()) && !isAbout(c, filter.without()) && !isFormat(c))
+            // What the oldest checkpoint shows is no change.
+            .filter(c -> c.appended().kind() != Cause.Kind.CHECKPOINT
+                || c.change() instanceof Transition.Voters voters && voters.difference().isPresent())
             .forEach(change -> places.put(new Changed(change, lost(change, found)),
             time(model, change.appended().timestamp(), change.offset())));
         List<Item> leaders = model.whole().lanes().stream().filter(lane -> lane.name().equals("epochs"))
             .flatMap(lane -> lane.items().stream())
-            .skip(1).filter(item -> item.label().contains("leader")).toList();
+            .skip(1).filter(item -> item.label().contains("leader") && !isOfRollingRestart(model, item)).toList();
         if (leaders.size() <= MOST_LEADERS) {
             leaders.forEach(epoch -> places.put(new Led(epoch, silence(model, epoch)),
                 time(model, epoch.timestampFrom(), epoch.offsetFrom())));
         }
         return places.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
+    }
+
+    /** The leader changes when it stops, a little before the log shows its restart. */
+    private static boolean isOfRollingRestart(ClusterViewModel model, Item epoch) {
+        return model.report().analysis().incidents().stream().anyMatch(routine -> routine.type() == Incident.Type.ROLLING_RESTART
+            && epoch.timestampFrom() >= routine.from().timestamp() - 60_000 && epoch.offsetFrom() <= routine.until().offset());
     }
 
     private static Optional<Found> lost(Transition change, List<Found> found) {

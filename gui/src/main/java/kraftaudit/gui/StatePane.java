@@ -1,57 +1,36 @@
 package kraftaudit.gui;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import javafx.application.Platform;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.English;
-import kraftaudit.audit.changes.StateAt;
 import kraftaudit.audit.report.Words;
-import kraftaudit.audit.timeline.Axis;
-import kraftaudit.audit.timeline.Group;
-import kraftaudit.audit.timeline.Item;
-import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Lane;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.state.Partitions;
-import kraftaudit.replay.state.Value;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Health;
 
 /** A short summary of the state at the cursor. */
 final class StatePane extends ScrollPane {
     private static final int MOST_TOPICS = 2;
-    /** Reading more would keep the record page waiting for seconds. */
-    private static final long MOST_RECORDS = 1_000_000;
-    /** After so many records, the reader looks whether anybody still wants to know. */
-    private static final long STEP = 20_000;
-
-    private final CaptureInput capture;
     private final ClusterViewModel model;
-    private final Executor background;
     private final FlowPane facts = new FlowPane(36, 10);
-    /** Grows whenever the pane is filled, so that work for an older moment is left out. */
-    private volatile long asked;
 
-    StatePane(CaptureInput capture, ClusterViewModel model, Executor background) {
-        this.capture = capture;
+    StatePane(ClusterViewModel model) {
         this.model = model;
-        this.background = background;
         setId("state");
         setAccessibleText("State at the cursor");
         getStyleClass().add("state-pane");
@@ -65,7 +44,6 @@ final class StatePane extends ScrollPane {
     }
 
     private void fill() {
-        asked = asked + 1;
         facts.getChildren().clear();
         long h = model.cursor().get();
         List<QuorumMoment.OnBranch> branches = h == ClusterViewModel.NONE ? List.of()
@@ -115,61 +93,31 @@ final class StatePane extends ScrollPane {
 
     /** Brokers that are gone, and partitions without a leader or with too few copies in sync. */
     private void cluster(long offset) {
-        Map<String, List<String>> gone = new TreeMap<>(Comparator.reverseOrder());
-        List<Item> partitions = new ArrayList<>();
-        for (Lane lane : model.whole().lanes()) {
-            if (lane.group() == Group.CLUSTER) {
-                lane.between(Axis.OFFSET, offset, offset).stream()
-                    .filter(item -> item.offsetFrom() <= offset && offset < item.offsetTo()).forEach(item -> {
-                    if (item.kind() == Kind.FENCED) {
-                        gone.computeIfAbsent(item.label(), how -> new ArrayList<>()).add(lane.name().replace("broker ", ""));
-                    } else if (item.kind() == Kind.LEADERLESS || item.kind() == Kind.UNDER_MIN_ISR) {
-                        partitions.add(item);
-                    }
-                });
-            }
-        }
+        Health health = model.report().analysis().health();
+        Map<Integer, Broker.Phase> phases = new TreeMap<>();
+        health.brokers().stream().takeWhile(phase -> phase.from().offset() <= offset).forEach(phase -> phases.put(phase.broker(),
+            phase.phase()));
+        phases.values().retainAll(List.of(Broker.Phase.SHUT_DOWN, Broker.Phase.FENCED));
+        Map<Broker.Phase, List<Integer>> gone = phases.keySet().stream().collect(Collectors.groupingBy(phases::get, TreeMap::new,
+            Collectors.toList()));
         if (!gone.isEmpty()) {
-            fact("Brokers not serving", gone.values().stream().flatMap(List::stream).map(Integer::valueOf).sorted()
-                .map(Object::toString).collect(Collectors.joining(", ")), gone.entrySet().stream()
-                .map(how -> (gone.size() == 1 ? "" : English.and(how.getValue()) + " ") + how.getKey())
+            fact("Brokers not serving", English.list(List.copyOf(phases.keySet())), gone.entrySet().stream()
+                .map(how -> (gone.size() == 1 ? "" : English.and(how.getValue()) + " ") + (how.getKey() == Broker.Phase.FENCED
+                ? "fenced" : "shut down"))
                 .collect(Collectors.joining(", ")), Optional.empty());
         }
-        for (Item item : partitions) {
-            Label topics = fact(item.kind() == Kind.LEADERLESS ? "Without a leader" : "Below min.insync.replicas",
-                item.label().replaceFirst("(partitions?) .*", "$1"), "", Optional.empty());
-            if (item.kind() == Kind.LEADERLESS) {
-                name(topics, offset + 1);
-            }
-        }
+        List<Episode> now = health.episodes().stream().takeWhile(episode -> episode.from().offset() <= offset)
+            .filter(episode -> episode.ended().filter(end -> end.at().offset() <= offset).isEmpty()).toList();
+        partitions("Without a leader", Episode.only(Episode.Type.OFFLINE, now));
+        partitions("Below min.insync.replicas", Episode.only(Episode.Type.BELOW_MIN_ISR, now));
     }
 
-    /** Names the topics that have partitions without a leader, once the log has been read up to the cursor. */
-    private void name(Label topics, long highWatermark) {
-        if (highWatermark > MOST_RECORDS) {
-            topics.setText("Metadata names them");
-            return;
+    private void partitions(String trouble, List<Episode> episodes) {
+        if (!episodes.isEmpty()) {
+            fact(trouble, English.count(episodes.size(), "partition"), CanvasPen.printable(topics(episodes.stream()
+                .collect(Collectors.groupingBy(episode -> episode.partition().orElseThrow().topic().name(),
+                Collectors.counting())))), Optional.empty());
         }
-        long question = asked;
-        background.execute(() -> {
-            Map<String, Long> counts = new TreeMap<>();
-            try (StateAt state = new StateAt(capture, model.report().cluster())) {
-                for (long at = 0; at < highWatermark && question == asked; at += STEP) {
-                    state.at(Math.min(at + STEP, highWatermark));
-                }
-                if (question != asked) {
-                    return;
-                }
-                state.at(highWatermark).ifPresent(cluster -> cluster.entities(kraftaudit.replay.state.Kind.PARTITION)
-                    .filter(partition -> partition.value(Partitions.LEADER) instanceof Value.Ids ids && ids.count() == 0)
-                    .forEach(partition -> counts.merge(partition.topic().name(), 1L, Long::sum)));
-            } catch (IOException unreadable) {
-                // The number is known without the names.
-                return;
-            }
-            String words = topics(counts);
-            Platform.runLater(() -> topics.setText(CanvasPen.printable(words)));
-        });
     }
 
     /** Such as {@code orders, payments and 3 more topics}: those with most partitions first, and Kafka's own last. */

@@ -71,7 +71,9 @@ record Trouble(Incident incident, Optional<Item> worst) implements Entry {
     /** Zooms to it, with the cursor where it was worst. */
     void show(ClusterViewModel model) {
         worst.ifPresentOrElse(model::show, () -> model.go(incident.from().offset() + 1));
-        worst.ifPresent(item -> model.cursor().set(item.offsetTo()));
+        worst.ifPresent(item -> model.cursor().set(incident.lasts() || !model.whole().hasTimes() ? item.offsetTo()
+            : Math.max(item.offsetFrom() + 1, (long) model.whole().clock().offsetAt((item.timestampFrom()
+            + item.timestampTo()) / 2.0))));
         Origin first = incident.before().stream().limit(1).map(Change::at).findFirst().orElse(incident.from());
         Viewport now = model.viewport().get();
         double from = now.axis() == Axis.TIME ? first.timestamp() : first.offset();

@@ -42,6 +42,7 @@ public record PartitionLeaders(State state, String reason) implements Answer {
     public static PartitionLeaders of(Analysis analysis) {
         List<Episode> ended = new ArrayList<>();
         List<Episode> lasting = new ArrayList<>();
+        List<Episode> routine = new ArrayList<>();
         String shutdown = "";
         for (Incident incident : analysis.incidents()) {
             for (Episode episode : incident.of(Episode.Type.OFFLINE)) {
@@ -49,7 +50,7 @@ public record PartitionLeaders(State state, String reason) implements Answer {
                     shutdown = shutdown.isEmpty() ? " before the shutdown at " + TimeWords.second(episode.began().time())
                         : shutdown;
                 } else {
-                    (episode.lasts() ? lasting : ended).add(episode);
+                    (incident.planned() ? routine : episode.lasts() ? lasting : ended).add(episode);
                 }
             }
         }
@@ -61,6 +62,9 @@ public record PartitionLeaders(State state, String reason) implements Answer {
         }
         if (!ended.isEmpty()) {
             clauses.add(IncidentWords.ended(ended, analysis.last(), " offline") + " on");
+        }
+        if (!routine.isEmpty()) {
+            clauses.add("during routine, " + IncidentWords.ended(routine, analysis.last(), " offline") + " on");
         }
         Coverage coverage = analysis.coverage();
         if (!clauses.isEmpty()) {

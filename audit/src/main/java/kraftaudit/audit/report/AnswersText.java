@@ -28,6 +28,8 @@ import kraftaudit.replay.health.Incident;
 public final class AnswersText {
     /** How many findings of one rule are shown. {@code --details} shows more, CSV and JSON show all. */
     private static final int OF_ONE_RULE = 3;
+    /** The rule about files that Kafka was about to delete, which most running nodes have. */
+    private static final String LEFT_OVER = "F11";
     /** How many voter sets are shown; older ones are left out. */
     private static final int SETS = 6;
     /** For how many rules the advice is shown. */
@@ -138,10 +140,10 @@ public final class AnswersText {
             page.line(2, 4, "Examined " + cluster.overview().examined());
             page.table(2, rows(brief ? cluster.overview().brief() : cluster.all()));
             incidents(page, cluster.overview(), brief ? INCIDENTS : Integer.MAX_VALUE);
-            findings(page, "Findings", besideIncidents(cluster.findings()));
+            findings(page, "Findings", besideIncidents(cluster.findings()), brief);
             voters(page, cluster);
         }
-        findings(page, "Findings about the capture", answers.shared());
+        findings(page, "Findings about the capture", answers.shared(), brief);
     }
 
     private static String heading(Answers answers, int index) {
@@ -186,7 +188,7 @@ public final class AnswersText {
 
     // ---- findings ----
 
-    private static void findings(Page page, String heading, List<FindingLine> findings) {
+    private static void findings(Page page, String heading, List<FindingLine> findings, boolean brief) {
         if (findings.isEmpty()) {
             return;
         }
@@ -194,7 +196,8 @@ public final class AnswersText {
         Map<String, Integer> shown = new LinkedHashMap<>();
         Map<String, Long> hidden = new LinkedHashMap<>();
         List<FindingLine> lines = findings.stream()
-            .filter(f -> shown.merge(f.ruleId() + " " + f.severity(), 1, Integer::sum) <= OF_ONE_RULE).toList();
+            .filter(f -> shown.merge(f.ruleId() + " " + f.severity(), 1, Integer::sum) <= (brief && f.ruleId().equals(LEFT_OVER)
+            ? 1 : OF_ONE_RULE)).toList();
         findings.forEach(f -> hidden.merge(f.ruleId() + " " + f.severity(), f.count(), Long::sum));
         lines.forEach(f -> hidden.merge(f.ruleId() + " " + f.severity(), -1L, Long::sum));
         int widest = lines.stream().mapToInt(f -> f.what().length()).max().orElse(0);

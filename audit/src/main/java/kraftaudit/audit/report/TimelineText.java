@@ -153,6 +153,10 @@ public final class TimelineText {
                 }
             }
         }
+        int listed = all.size();
+        if (listed > 3 * LISTED) {
+            all.removeIf(happening -> isRoutine(happening.item()));
+        }
         all.sort(Comparator.comparingLong(h -> h.item().offsetFrom()));
         page.heading("What happened" + part.map(Period::given).orElse("") + ", in the order of the log");
         List<List<String>> rows = new ArrayList<>();
@@ -166,13 +170,25 @@ public final class TimelineText {
             }
             rows.add(row(all.get(i)));
         }
-        if (all.isEmpty()) {
+        if (all.size() < listed) {
+            rows.add(List.of("...", "", "", listed - all.size() + " routine events are left out; --format csv lists all"));
+        }
+        if (listed == 0) {
             page.line(2, 2, part.isEmpty() ? "nothing: no copy holds a record"
                 : "nothing: no record of that time changed the quorum or the cluster" + (timeline.hasTimes()
                 ? "; the log goes from " + Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo()) : ""));
         } else {
             page.table(2, rows);
         }
+    }
+
+    /** In a long log, these would push the trouble out of the list. */
+    private static boolean isRoutine(Item item) {
+        return item.planned() || switch (item.kind()) {
+            case ONLINE, CHECKPOINT, CREATED, CHANGED, DELETED -> true;
+            case UNDER_MIN_ISR -> item.share() < 1;
+            default -> false;
+        };
     }
 
     private static List<String> row(Happening happening) {

@@ -101,7 +101,7 @@ public final class ClusterLanes implements Change.Listener {
             // On any branch: the previous leader may have written records that were lost.
             long last = timeline.lanes().stream().map(Lane::clock).distinct().mapToLong(clock -> clock.lastBefore(first)).max()
                 .orElse(0);
-            if (last > 0 && first - last > SILENCE) {
+            if (last > 0 && first - Math.max(last, clock.timeAt(next.offsetFrom() - 1)) > SILENCE) {
                 silences.add(new Item(Kind.SILENCE, next.offsetFrom(), next.offsetFrom(), last, (long) first, Optional.empty(),
                     "no records for " + duration((long) first - last), next.locator()));
             }

@@ -7,9 +7,9 @@ import java.util.function.Function;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
@@ -86,6 +86,6 @@ public final class LevelLanes {
     }
 
     private static long time(Cause cause) {
-        return cause.kind() == Cause.Kind.RECORD || cause.kind() == Cause.Kind.CHECKPOINT ? cause.timestamp() : -1;
+        return cause.kind() == Cause.Kind.RECORD ? cause.timestamp() : -1;
     }
 }

@@ -20,8 +20,10 @@ public final class Strip {
             Lane.Order order = lane.order(viewport.axis());
             Bundles.of(lane, viewport, 1, (x1, x2, index, count) -> {
                 Item item = order.item(index);
-                Look look = Look.of(item, index);
-                if (sign(look) != 0) {
+                Look look = item.planned() ? Look.STARTING_OR_STOPPING : Look.of(item, index);
+                boolean covers = look == Look.STARTING_OR_STOPPING && cells[(int) Math.max(0, Math.min(cells.length - 1,
+                    x1))] != ' ';
+                if (sign(look) != 0 && !covers) {
                     used.add(look == Look.LOST_CHANGE ? Look.NOTE : look);
                     draw(cells, x1, x2, item, look, count);
                 }
@@ -68,9 +70,13 @@ public final class Strip {
             case VIOLATION -> 'V';
             case IRREGULAR -> 'I';
             case NOTE, LOST_CHANGE -> 'n';
+            case FENCED -> 'D';
+            case STARTING_OR_STOPPING -> 'r';
+            case LEADERLESS -> 'O';
+            case UNDER_MIN_ISR -> 'b';
+            case UNCLEAN_LEADER -> 'U';
             // These are not drawn in plain characters.
-            case TRANSITION, PROOF, SEGMENT, BOOTSTRAP, ONLINE, FENCED, STARTING_OR_STOPPING, LEADERLESS, UNDER_MIN_ISR,
-                UNCLEAN_LEADER, CREATED, CHANGED, DELETED, SILENCE -> 0;
+            case TRANSITION, PROOF, SEGMENT, BOOTSTRAP, ONLINE, CREATED, CHANGED, DELETED, SILENCE -> 0;
         };
     }
 

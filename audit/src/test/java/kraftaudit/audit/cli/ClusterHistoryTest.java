@@ -3,9 +3,14 @@ package kraftaudit.audit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
@@ -74,6 +79,29 @@ class ClusterHistoryTest {
                 "unclean_leaders", "last_leaders_returned")
                     .map(row::get).collect(Collectors.joining(" "))).toList());
         assertEquals(1, run(NIGHT, "incidents --format csv --until 09:10 --topic drafts").csv().size());
+    }
+
+    /** The first two moments lie before the oldest checkpoint. */
+    @ParameterizedTest
+    @CsvSource({"1, 283, ''", "2, 322, ''", "2, 322, node3", "3, 444, node1"})
+    void partitionsAreAsTheLiveClusterSaid(int moment, String highWatermark, String copy) throws Exception {
+        Path sample = Samples.folder("short-retention");
+        Map<String, String> told = new HashMap<>();
+        Ran.run("state", "--format", "csv", "--at", highWatermark, sample.resolve(copy).toString()).csv()
+            .forEach(row -> told.put(row.get("name") + " " + row.get("attribute"), row.get("value").replace(" ", "")));
+        Matcher live = Pattern.compile("Topic: (orders|payments)\tPartition: (.)\tLeader: (\\w+)\tReplicas: (\\S+)")
+            .matcher(Files.readString(sample.resolve("live/" + moment + "/topics.txt")));
+        int compared = 0;
+        for (; live.find(); compared++) {
+            String partition = live.group(1) + "-" + live.group(2);
+            String leader = told.get(partition + " leader");
+            assertEquals(live.group(4), told.get(partition + " replicas"));
+            assertTrue(leader.equals(live.group(3)) || moment == 1 && leader.equals("unknown"), partition + ": " + leader);
+        }
+        assertEquals(8, compared);
+        assertEquals("ALLOWREADfrom*", told.get("topic orders User:alice"));
+        assertTrue(Ran.run("audit", sample.resolve(copy).toString()).flat()
+            .contains("2 partitions offline (payments), 6 below min ISR"));
     }
 
     @Test

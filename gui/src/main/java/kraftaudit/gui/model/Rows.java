@@ -162,15 +162,15 @@ final class Rows {
     /** One row for several copies, with the lane of the copy that holds the most. */
     private static Summary together(List<Lane> logs) {
         String names = logs.stream().map(Lane::copy).collect(Collectors.joining(", "));
-        Lane most = logs.stream().reduce((a, b) -> end(b) > end(a) ? b : a).orElseThrow();
+        Lane most = logs.stream().reduce((a, b) -> length(b) > length(a) ? b : a).orElseThrow();
         boolean fits = names.length() <= LONGEST;
         // The title of a row is its name without the detail. The name has to differ from those of all other rows.
         return new Summary(new Row(Group.COPIES, fits ? names : logs.size() + " copies, " + names, fits ? "" : names,
             List.of(most)), logs.stream().map(log -> Group.COPIES + "/" + log.row()).toList());
     }
 
-    private static long end(Lane log) {
-        return log.items().stream().mapToLong(Item::offsetTo).max().orElse(0);
+    private static long length(Lane log) {
+        return log.items().stream().mapToLong(item -> item.offsetTo() - item.offsetFrom()).sum();
     }
 
     /**
