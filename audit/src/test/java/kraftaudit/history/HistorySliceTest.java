@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A quick slice of {@link HistoryCampaign}. */
 class HistorySliceTest {
@@ -46,6 +47,17 @@ class HistorySliceTest {
     @CsvSource({"10, true", "11, true", "13, true", "16, true", "1, false", "2, false"})
     void plantedIncidentsComeWorstFirstAndRoutineIsNone(int seed, boolean planted) throws Exception {
         PlantedWeek.judge(seed, planted, folder);
+    }
+
+    /**
+     * The leader before the first record had its own min ISR; the min ISR of a nameless topic changed; elections that mislead.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {443, 511, 1224, 1986, 206, 216})
+    void rareHistoriesAreRight(long seed) throws Exception {
+        Map<String, Long> figures = new TreeMap<>();
+        HistoryCampaign.history(seed, Canary.NONE, folder, figures);
+        assertTrue(figures.get("troubles equal") > 0);
     }
 
     @Test

@@ -116,9 +116,9 @@ public final class ClusterWalk {
     }
 
     private void endBlindness(long end) {
-        if (blindFrom >= 0 && blindFrom < held.endOffset()) {
+        if (blindFrom >= 0 && blindFrom < Math.min(end, held.endOffset())) {
             hole(Coverage.Reason.NO_CHECKPOINT, Math.max(blindFrom, held.atOrAbove(blindFrom).baseOffset()),
-                Math.min(end, held.endOffset()));
+                Math.min(end, held.endBelow(end - 1)));
         }
         blindFrom = -1;
     }

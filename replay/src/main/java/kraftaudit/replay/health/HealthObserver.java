@@ -44,7 +44,8 @@ public final class HealthObserver implements Observer {
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
             ConfigResource resource = setting.entity().resource().orElseThrow();
-            if (resource.isTopic()) {
+            // Incomplete settings can belong to any topic whose name is unknown.
+            if (resource.isTopic() && !setting.entity().isIncomplete()) {
                 state.topic(resource.name()).map(state::partitions).orElse(List.of())
                     .forEach(partition -> partitions.look(state, partition, null, cause));
             } else {

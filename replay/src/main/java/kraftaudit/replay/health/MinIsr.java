@@ -57,11 +57,7 @@ final class MinIsr {
 
     /** The setting, not capped; or {@link #UNKNOWN}. */
     int of(ClusterState state, Entity topic, PartitionState partition) {
-        Integer own = ofTopics.get(topic);
-        if (own == null) {
-            own = topic.isNamed() ? number(state.setting(ConfigResource.topic(topic.name()), NAME)) : UNKNOWN;
-            ofTopics.put(topic, own);
-        }
+        int own = ofTopic(state, topic);
         if (own != NOT_SET) {
             return own;
         }
@@ -75,6 +71,26 @@ final class MinIsr {
             common = i == 0 || one == common ? one : UNKNOWN;
         }
         return common;
+    }
+
+    /** The highest setting that any replica would apply as the leader; or {@link #UNKNOWN}. */
+    int highest(ClusterState state, Entity topic, PartitionState partition) {
+        int own = ofTopic(state, topic);
+        int highest = UNKNOWN;
+        for (int i = 0; own == NOT_SET && i < partition.replicaCount(); i++) {
+            int one = ofLeader(state, partition.replicas().get(i));
+            highest = one == UNKNOWN || i > 0 && highest == UNKNOWN ? UNKNOWN : Math.max(highest, one);
+        }
+        return own == NOT_SET ? highest : own;
+    }
+
+    private int ofTopic(ClusterState state, Entity topic) {
+        Integer own = ofTopics.get(topic);
+        if (own == null) {
+            own = topic.isNamed() ? number(state.setting(ConfigResource.topic(topic.name()), NAME)) : UNKNOWN;
+            ofTopics.put(topic, own);
+        }
+        return own;
     }
 
     private int ofLeader(ClusterState state, int leader) {
