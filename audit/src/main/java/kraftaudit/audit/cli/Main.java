@@ -11,6 +11,7 @@ public final class Main {
 
     /** Runs one command and exits with its code. */
     public static void main(String[] args) {
+        Preloader.startIfUseful();
         PrintWriter err = new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), false);
         StandardOutput out = new StandardOutput();
         int code = CommandLineTool.run(args, out, err, Terminal.ofProcess());

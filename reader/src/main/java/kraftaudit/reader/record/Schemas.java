@@ -41,6 +41,9 @@ public final class Schemas {
     private final Optional<Source> clusterId;
     private final ConcurrentHashMap<Long, List<RecordSchema>> layouts = new ConcurrentHashMap<>();
 
+    /** Shared, so that each definition is parsed once. */
+    private static final Schemas BUILT_IN = readIndex();
+
     private Schemas(Map<Integer, List<Source>> sources, Optional<Source> clusterId) {
         this.sources = sources;
         this.clusterId = clusterId;
@@ -48,6 +51,10 @@ public final class Schemas {
 
     /** The record types that Kafka writes, from 3.0 on. */
     public static Schemas builtIn() {
+        return BUILT_IN;
+    }
+
+    private static Schemas readIndex() {
         Map<Integer, List<Source>> sources = new TreeMap<>();
         try (InputStream in = resource("index");
              BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
