@@ -117,7 +117,8 @@ public final class Commands {
             print(group, "sha256sum");
         }
         Path repeated = captures.repeated(captures.folder().resolve("combined-256"),
-            Path.of("samples/snapshots/node1/__cluster_metadata-0/00000000000000000000.log"), 256, type -> true);
+            Path.of("samples/snapshots/node1/__cluster_metadata-0/00000000000000000000.log"), 256, type ->
+            true);
         Map<String, List<String>> group = new LinkedHashMap<>();
         group.put("kraft-audit audit, 256 MiB that repeat a combined node", ours(repeated));
         group.put("kafka-dump-log --cluster-metadata-decoder", dumpLog(repeated, "--cluster-metadata-decoder"));
