@@ -17,6 +17,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.cli;
     exports kraftaudit.audit.compare;
     exports kraftaudit.audit.files;
+    exports kraftaudit.audit.period;
     exports kraftaudit.audit.recover;
     exports kraftaudit.audit.replicas;
     exports kraftaudit.audit.report;
@@ -25,6 +26,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.words;
 
     // JSON is written from records, options are read into fields.
+    opens kraftaudit.audit.access to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.report to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.changes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;

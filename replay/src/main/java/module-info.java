@@ -3,6 +3,7 @@ module kraftaudit.replay {
     requires transitive kraftaudit.reader;
 
     exports kraftaudit.replay;
+    exports kraftaudit.replay.access;
     exports kraftaudit.replay.cluster;
     exports kraftaudit.replay.copy;
     exports kraftaudit.replay.health;

@@ -3,13 +3,16 @@ package kraftaudit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.access.ClusterAccess;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -21,6 +24,9 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.access.AccessQuery;
+import kraftaudit.replay.access.AccessSpan;
+import kraftaudit.replay.access.Authorizer;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.health.Incident;
@@ -125,6 +131,23 @@ public final class KraftAudit implements AutoCloseable {
      */
     public List<Incident> incidents(CaptureHistory cluster) throws IOException {
         return capture.analysis(cluster).orThrow().incidents();
+    }
+
+    /**
+     * Who could do what at a moment.
+     *
+     * @param settings take precedence over the server.properties in the capture; {@link Authorizer#UNKNOWN} adds nothing
+     * @throws IOException if a file can no longer be read
+     */
+    public List<AccessSpan> access(CaptureHistory cluster, AccessQuery query, Authorizer settings, Moment at) throws IOException {
+        return ClusterAccess.at(capture.analysis(cluster), query, settings, at).spans();
+    }
+
+    /** Like {@link #access(CaptureHistory, AccessQuery, Authorizer, Moment)}, from when until when in a period. */
+    public List<AccessSpan> access(CaptureHistory cluster, AccessQuery query, Authorizer settings, Moment since, Moment until)
+        throws IOException {
+        return ClusterAccess.during(capture.analysis(cluster), query, settings,
+            Period.between(Optional.of(since), Optional.of(until), cluster)).spans();
     }
 
     /** How much of a cluster's history the copies show. */

@@ -57,4 +57,23 @@ public final class LogClock {
     private static boolean isTime(long timestamp) {
         return timestamp >= FIRST && timestamp <= LAST;
     }
+
+    /**
+     * When the record at an offset was written; -1 if no copy holds it.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public long timeAt(long offset) throws IOException {
+        for (LogPieces.Piece piece : pieces) {
+            Run run = piece.run();
+            if (piece.from() <= offset && offset < piece.to()) {
+                if (offset == run.baseOffset() || offset == run.endOffset() - 1) {
+                    return offset == run.baseOffset() ? run.firstBatch().timestamp() : run.lastTimestamp();
+                }
+                Batches batches = Batches.open(piece.scan(), offset, offset + 1);
+                return batches.nextBatch() ? batches.maxTimestamp() : -1;
+            }
+        }
+        return -1;
+    }
 }

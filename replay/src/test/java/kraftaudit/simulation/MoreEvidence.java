@@ -6,14 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.VoterSet;
 
 /** Checks that all copies of a capture prove what a part of them proves: records, voters and the proven end. */
 final class MoreEvidence {
@@ -94,8 +98,8 @@ final class MoreEvidence {
         if (whole.branches().stream().anyMatch(branch -> !branch.contradictions().isEmpty())) {
             return Optional.of("a copy contradicts its own later records");
         }
-        if (history.cluster.truth.isApart() && assumes(part, Assumption.OVERLAP)) {
-            return Optional.of("voter sets without overlapping majorities");
+        if (whole.copies().stream().anyMatch(MoreEvidence::jumps) && assumes(part, Assumption.OVERLAP)) {
+            return Optional.of("another copy has a voter change of several steps");
         }
         if (whole.branches().size() > 1 && assumes(part, Assumption.ONE_BROKER_EPOCH)
             && history.cluster.counts.containsKey("broker epochs given a second time, by another leader")) {
@@ -109,5 +113,10 @@ final class MoreEvidence {
         return part.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.assumptions().contains(assumption)
                 && whole.status(proof.endOffset() - 1, proof.epoch().orElse(-1)) != Status.PROVEN);
+    }
+
+    private static boolean jumps(CopyHistory copy) {
+        List<VoterSet> sets = copy.state().events().only(Event.Voters.class).map(set -> new VoterSet(set.voters())).toList();
+        return IntStream.range(1, sets.size()).anyMatch(i -> sets.get(i - 1).changeTo(sets.get(i)).steps() > 1);
     }
 }

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import kraftaudit.audit.replicas.CapturedNodes;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.identity.ServerSettings;
@@ -21,6 +23,8 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
+import kraftaudit.replay.access.AclHistory;
 import kraftaudit.replay.cluster.ClusterWalk;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Journal;
@@ -49,7 +53,8 @@ public final class Analysis {
 
     private record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
         List<Incident> incidents,
-        List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable, Optional<IOException> failure) {
+        List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable, Optional<IOException> failure,
+        AclHistory acls) {
     }
 
     /** @param progress gets the percentage of the log that was walked; it may throw to end the work */
@@ -104,6 +109,26 @@ public final class Analysis {
         return walked().journal();
     }
 
+    /** Which ACLs existed when on the main branch. */
+    public AclHistory acls() {
+        return walked().acls();
+    }
+
+    /** Every server.properties of this cluster, or only those of the newest copies. */
+    public List<ServerSettings> settingsFiles(boolean newest) {
+        return Stream.concat(nodes.loose().stream().flatMap(file -> file.value().stream()),
+            (newest ? nodes() : nodes.all(cluster)).stream().flatMap(node -> node.settings().stream())).toList();
+    }
+
+    /** The same history with only the coverage, the changes and the incidents of a period. */
+    public Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents) {
+        Walked all = walked();
+        Analysis part = new Analysis(cluster, schemas, profile, progress, nodes);
+        part.walked = new Walked(all.end(), all.last(), coverage, all.health(), journal, incidents, all.checkpoints(),
+            all.unreplayable(), all.failure(), all.acls());
+        return part;
+    }
+
     /** Every checkpoint of every copy that records lead up to, against the state there. Those of one copy are in their order. */
     public List<CheckpointCheck.Result> checkpoints() {
         return walked().checkpoints();
@@ -152,7 +177,7 @@ public final class Analysis {
 
     private static Walked nothing(Coverage.Reason why, Optional<IOException> failure) {
         return new Walked(Optional.empty(), new Origin(-1, -1, -1, false), Coverage.none(why), Health.NONE, new Journal(0),
-            List.of(), List.of(), Map.of(), failure);
+            List.of(), List.of(), Map.of(), failure, new AclHistory(OptionalLong.empty()));
     }
 
     private Walked walk(Branch main) throws IOException {
@@ -161,7 +186,9 @@ public final class Analysis {
             : OptionalInt.empty());
         Journal journal = new Journal(0);
         List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
-        ClusterWalk.Result result = walk(main, List.of(observer, journal), checkpoints);
+        AclHistory acls = new AclHistory(main.held().epochAt(0).isEmpty() ? OptionalLong.empty()
+            : OptionalLong.of(new LogClock(cluster, main).timeAt(0)));
+        ClusterWalk.Result result = walk(main, List.of(observer, journal, acls), checkpoints);
         Health health = observer.finish(result.end());
         List<Coverage.Hole> holes = new ArrayList<>(health.holes());
         Map<Branch, List<Unreplayable>> unreplayable = new HashMap<>(Map.of(main, result.unreplayable()));
@@ -181,7 +208,7 @@ public final class Analysis {
         List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks);
         return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
             Incidents.of(cluster, health, quorum, journal.changes(), result.last()), List.copyOf(checkpoints), unreplayable,
-            Optional.empty());
+            Optional.empty(), acls);
     }
 
     /** @param checkpoints those that were compared on other branches; it gets those of this one */

@@ -16,7 +16,7 @@ public final class When {
     }
 
     /** With words before it; empty for what is not a time. */
-    static String text(String before, long timestamp) {
+    public static String text(String before, long timestamp) {
         String time = text(timestamp);
         return time.isEmpty() ? "" : before + time;
     }

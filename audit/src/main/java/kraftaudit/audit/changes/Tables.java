@@ -1,8 +1,12 @@
 package kraftaudit.audit.changes;
 
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
@@ -25,19 +29,37 @@ public final class Tables {
 
     /** Every change of every cluster, as CSV. */
     public static void changes(CaptureInput capture, boolean csvRaw, Consumer<String> out) throws IOException {
+        changes(capture, whole(capture), csvRaw, out);
+    }
+
+    /** @param periods one for each cluster */
+    public static void changes(CaptureInput capture, List<Period> periods, boolean csvRaw, Consumer<String> out)
+        throws IOException {
         Rows rows = Rows.csv(out, csvRaw, ChangeRow.HEADER);
+        Iterator<Period> period = periods.iterator();
         for (CaptureHistory cluster : capture.clusters()) {
-            new ClusterChanges(capture, cluster, 0, Long.MAX_VALUE).each(change -> rows.addAll(ChangeRow.of(cluster, change)));
+            new ClusterChanges(capture, cluster, Wanted.ALL, period.next())
+                .each(change -> rows.addAll(ChangeRow.of(cluster, change)));
         }
         rows.flush();
     }
 
     /** Every change of every cluster in sentences. */
     public static void sentences(CaptureInput capture, Consumer<String> out) throws IOException {
+        sentences(capture, whole(capture), out);
+    }
+
+    /** @param periods one for each cluster */
+    public static void sentences(CaptureInput capture, List<Period> periods, Consumer<String> out) throws IOException {
+        Iterator<Period> period = periods.iterator();
         for (CaptureHistory cluster : capture.clusters()) {
             out.accept(new Page(Style.PLAIN).line(0, 2, Words.cluster(cluster)).toString());
-            new ClusterChanges(capture, cluster, 0, Long.MAX_VALUE).groups(new ChangesText(out, Style.PLAIN, true));
+            new ClusterChanges(capture, cluster, Wanted.ALL, period.next()).groups(new ChangesText(out, Style.PLAIN, true));
             out.accept("\n");
         }
+    }
+
+    private static List<Period> whole(CaptureInput capture) {
+        return Collections.nCopies(capture.clusters().size(), Period.ofOffsets(0, Long.MAX_VALUE));
     }
 }

@@ -8,6 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.replay.access.Resource;
+import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -58,7 +60,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
 
     private boolean wants(Entity entity, Function<String, Value> value) {
         return (kinds.isEmpty() || kinds.contains(entity.kind())) && (name.isEmpty() || isNamed(entity, name.get())
-            || entity.kind() == Kind.ACL && applies(thing(entity), name.get()))
+            || applies(entity, name.get()))
             && (broker.isEmpty() || concernsBroker(entity, value, broker.getAsInt()))
             && (principal.isEmpty() || concernsPrincipal(entity, value, principal.get())
             || entity.kind() == Kind.ACL && value.apply(ANYBODY).isGiven());
@@ -73,7 +75,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         if (entity.kind() == Kind.PARTITION && !canBegin(glob, entity.topic().name())) {
             return false;
         }
-        Pattern pattern = PATTERNS.computeIfAbsent(glob, Wanted::pattern);
+        Pattern pattern = PATTERNS.computeIfAbsent(glob, Resource::glob);
         String whole = entity.name();
         return Stream.of(whole, thing(entity), entity.topic().name()).anyMatch(called -> pattern.matcher(called).matches())
             || entity.kind() == Kind.ACL && thing(entity).equals(glob + PREFIXED)
@@ -94,16 +96,12 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         return true;
     }
 
-    /** Whether the ACLs of a resource also apply to this name: those for all names, and those for a prefix of it. */
-    private static boolean applies(String resource, String name) {
-        return resource.equals("*") || resource.endsWith(PREFIXED)
-            && name.startsWith(resource.substring(0, resource.length() - PREFIXED.length()));
-    }
-
-    private static Pattern pattern(String glob) {
-        StringBuilder pattern = new StringBuilder();
-        glob.codePoints().forEach(c -> pattern.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(Character.toString(c))));
-        return Pattern.compile(pattern.toString(), Pattern.DOTALL);
+    /** Whether an ACL applies to what a name means: a topic, unless the name begins with another type of resource. */
+    private static boolean applies(Entity entity, String name) {
+        return entity.acl().flatMap(Resource::of).filter(pattern -> pattern.covers(Stream.of(ResourceType.values())
+            .filter(type -> name.startsWith(type + " ")).findFirst()
+            .map(type -> Resource.named(type, name.substring(name.indexOf(' ') + 1)))
+            .orElse(Resource.named(ResourceType.TOPIC, name)))).isPresent();
     }
 
     static boolean concernsBroker(Entity entity, Function<String, Value> value, int id) {
@@ -117,14 +115,16 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
     }
 
     static boolean concernsPrincipal(Entity entity, Function<String, Value> value, String given) {
-        String name = given.substring(given.indexOf(':') + 1);
-        String whole = given.contains(":") && !given.regionMatches(true, 0, USER, 0, USER.length()) ? given : USER + name;
+        // A name can have colons itself, as spiffe://example.test/app has.
+        String name = given.regionMatches(true, 0, USER, 0, USER.length()) ? given.substring(USER.length()) : given;
+        String whole = USER + name;
         return switch (entity.kind()) {
             case ACL -> value.apply(whole).isGiven() || value.apply(given).isGiven();
             case USER -> entity.name().equals(name);
             case QUOTA -> (", " + entity.name() + ", ").contains(", user " + name + ", ");
-            case TOKEN -> Stream.of("owner", "requester", "renewers")
-                .anyMatch(role -> value.apply(role).toString().matches("(?s)(.*\\W)?" + Pattern.quote(whole) + "([,; \\]].*)?"));
+            case TOKEN -> Stream.of(whole, given).anyMatch(one -> value.apply("owner").toString().equals(one)
+                || value.apply("requester").toString().equals(one)
+                || value.apply("renewers") instanceof Value.Names renewers && renewers.names().contains(one));
             default -> false;
         };
     }

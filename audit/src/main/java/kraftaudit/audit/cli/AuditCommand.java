@@ -18,11 +18,13 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.CompliancePackage;
 import kraftaudit.audit.files.Manifest;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.RunFacts;
+import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditText;
@@ -31,12 +33,14 @@ import kraftaudit.audit.report.CapturesReport;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.Sarif;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,6 +56,7 @@ import picocli.CommandLine.Option;
         "  kraft-audit audit --fail-on violation --profile my-profile.json node1",
         "  kraft-audit audit --at 02:13 /captures/incident-42",
         "  kraft-audit audit --output case-42 --case \"Case 42\" --examiner \"A. Turing\" incident-42.tar.gz",
+        "  kraft-audit audit --since 2026-10-01 --until 2026-12-31 --with-access --output q4 /captures",
         "  kraft-audit audit --each --jobs 8 --format csv /captures > all.csv"})
 final class AuditCommand extends CaptureCommand {
     /** The lowest severity that leads to exit code 1. */
@@ -95,12 +100,19 @@ final class AuditCommand extends CaptureCommand {
     @Option(names = "--overwrite", description = "--output: DIR may hold files; those of the package are replaced")
     private boolean overwrite;
 
-    @Option(names = "--with-state", description = "--output: also write state.csv, the cluster's metadata at the end of the log")
+    @Option(names = "--with-state",
+        description = "--output: also write state.csv, the cluster's metadata at the end of the log or the period")
     private boolean withState;
 
     @Option(names = "--with-changes", description =
         "--output: also write changes.csv and changes.txt, every change of the cluster's metadata")
     private boolean withChanges;
+
+    @Option(names = "--with-access", description = "--output: also write access.csv, who could do what from when until when")
+    private boolean withAccess;
+
+    @Mixin
+    private AuthorizerOptions authorizer;
 
     @Option(names = "--case", paramLabel = "NAME", description = "--output: name of the case, for the first page of the report")
     private Optional<String> caseName = Optional.empty();
@@ -137,8 +149,9 @@ final class AuditCommand extends CaptureCommand {
         return List.of(
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",
             "--output DIR: report.txt, report.html, outcomes.csv (the CSV), findings.csv (only the findings, with a column "
-                + "locator), incidents.csv, "
+                + "locator), incidents.csv, coverage.csv, gaps.csv, "
                 + "voters.csv, timeline.csv, report.json, report.sarif, timeline.svg, manifest.json, manifest.sha256; "
+                + "with --with-access access.csv, "
                 + "with --with-state state.csv, with --with-changes changes.csv and changes.txt. Everything but the manifest is "
                 + "the same for the same input and version. With --each: captures/NAME/ holds such a package for each capture; "
                 + "summary.txt, summary.csv, summary.json, outcomes.csv and findings.csv cover all of them, with a column "
@@ -148,9 +161,12 @@ final class AuditCommand extends CaptureCommand {
     @Override
     void check() throws WrongUsage {
         period.check();
-        if (period.isGiven() && (format != Format.TEXT || details || each || folder.isPresent())) {
-            throw new WrongUsage("--at, --since and --until go with the short report; `kraft-audit timeline` has them for every "
-                + "format");
+        if (period.isGiven() && folder.isEmpty() && (format != Format.TEXT || details || each)) {
+            throw new WrongUsage("--at, --since and --until go with the short report or --output; `kraft-audit timeline` has "
+                + "them for every format");
+        }
+        if (!authorizer.given().equals(Authorizer.UNKNOWN) && !withAccess) {
+            throw new WrongUsage("--super-users and --allow-everyone go with --with-access");
         }
         if (folder.isPresent()) {
             InputOptions.named("--output", folder.get().toString());
@@ -161,10 +177,9 @@ final class AuditCommand extends CaptureCommand {
         if (each && format == Format.SARIF) {
             throw new WrongUsage("--each: SARIF describes a single capture; --output writes one for each");
         }
-        if ((withState || withChanges) && folder.isEmpty()) {
-            throw new WrongUsage((withState ? "--with-state" : "--with-changes") + " goes with --output; `kraft-audit "
-                + (withState ? "state" : "changes")
-                + "` prints it");
+        if (!tables().isEmpty() && folder.isEmpty()) {
+            String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
+            throw new WrongUsage("--with-" + table + " goes with --output; `kraft-audit " + table + "` prints it");
         }
         if ((overwrite || caseName.isPresent() || examiner.isPresent()) && folder.isEmpty()) {
             throw new WrongUsage((overwrite ? "--overwrite" : caseName.isPresent() ? "--case" : "--examiner")
@@ -200,15 +215,17 @@ final class AuditCommand extends CaptureCommand {
         try (OutputFolder writing = OutputFolder.open(folder.get(), overwrite, paths)) {
             Audited audited = audited(paths, settings, Optional.of(writing), "");
             writing.commit();
-            print(new Page(output().style()).line(0, 2, Answers.of(audited.report()).headline())
-                .line(0, 2, "written to " + folder.get()
-                + "; SHA-256 of its manifest.json: " + audited.hash()).toString());
+            Page page = new Page(output().style()).line(0, 2, Answers.of(audited.report()).headline());
+            audited.periods().forEach(section -> page.line(0, 2, section.summary()));
+            print(page.line(0, 2, "written to " + folder.get()
+                + "; SHA-256 of its manifest.json: " + audited.hash())
+                .toString());
             return audited.code();
         }
     }
 
     /** @param hash of the manifest; empty if none was written */
-    private record Audited(AuditReport report, int code, String hash) {
+    private record Audited(AuditReport report, int code, String hash, List<PeriodSection> periods) {
     }
 
     /** Audits one capture, and writes its package if there is an output folder. */
@@ -223,11 +240,16 @@ final class AuditCommand extends CaptureCommand {
                 : Set.of();
             RunFacts facts = RunFacts.begin(args, started, paths, caseName, examiner, packed);
             CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
-            AuditReport report = Rules.check(capture);
+            List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
+            if (periods.stream().anyMatch(one -> one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to())) {
+                throw new WrongUsage("the period ends before it begins");
+            }
+            PeriodTables chosen = PeriodTables.of(capture, periods, authorizer.given(), output().csvRaw());
+            AuditReport report = Rules.check(chosen.narrowed());
             int code = exitCode(report, failOn);
             String hash = writing.isEmpty() ? ""
-                : CompliancePackage.write(writing.get(), prefix, capture, report, output().csvRaw(), tables(), code, facts);
-            return new Audited(report, code, hash);
+                : CompliancePackage.write(writing.get(), prefix, chosen, report, tables(), code, facts);
+            return new Audited(report, code, hash, chosen.sections());
         }
     }
 
@@ -238,6 +260,9 @@ final class AuditCommand extends CaptureCommand {
         }
         if (withChanges) {
             tables.add(CompliancePackage.Table.CHANGES);
+        }
+        if (withAccess) {
+            tables.add(CompliancePackage.Table.ACCESS);
         }
         return tables;
     }

@@ -17,32 +17,33 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.FileState;
 import kraftaudit.audit.Witnessed;
 import kraftaudit.audit.answers.NextCommand;
-import kraftaudit.audit.changes.Tables;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
+import kraftaudit.audit.period.PeriodAccount;
+import kraftaudit.audit.period.PeriodTables;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditHtml;
 import kraftaudit.audit.report.AuditText;
 import kraftaudit.audit.report.CaseFile;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
+import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.RulesReport;
 import kraftaudit.audit.report.Sarif;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.Times;
-import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Axis;
@@ -54,6 +55,7 @@ import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.access.Authorizer;
 
 /** An audit in every format, as a folder that can be attached to a case. */
 public final class CompliancePackage {
@@ -74,14 +76,32 @@ public final class CompliancePackage {
      */
     public static String write(OutputFolder folder, String prefix, CaptureInput capture, AuditReport report, boolean csvRaw,
         Set<Table> more, int exitCode, RunFacts facts) throws OutputRefused {
+        PeriodTables whole;
+        try {
+            whole = PeriodTables.of(capture, List.of(), Authorizer.UNKNOWN, csvRaw);
+        } catch (IOException failed) {
+            throw OutputRefused.system(folder.unfinished(), failed);
+        }
+        return write(folder, prefix, whole, report, more, exitCode, facts);
+    }
+
+    /**
+     * Writes the package of a period.
+     *
+     * @param report of {@link PeriodTables#narrowed}
+     */
+    public static String write(OutputFolder folder, String prefix, PeriodTables period, AuditReport report, Set<Table> more,
+        int exitCode, RunFacts facts) throws OutputRefused {
+        CaptureInput capture = period.capture();
         Map<String, byte[]> outputs = new LinkedHashMap<>();
-        outputs(capture, report, csvRaw, facts.caseFile())
+        outputs(period, report, facts.caseFile())
             .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
         List<Manifest.Output> listed = new ArrayList<>(
             outputs.entrySet().stream().map(e -> output(e.getKey(), e.getValue())).toList());
+        listed.add(write(folder, prefix, "gaps.csv", PeriodTables::gaps, period));
         for (Table table : more) {
             for (Map.Entry<String, Tabulated> file : table.files.entrySet()) {
-                listed.add(write(folder, prefix, file.getKey(), file.getValue(), capture, csvRaw));
+                listed.add(write(folder, prefix, file.getKey(), file.getValue(), period));
             }
         }
         byte[] manifest = Json.write(manifest(capture, report, exitCode, facts, listed)).getBytes(StandardCharsets.UTF_8);
@@ -99,9 +119,9 @@ public final class CompliancePackage {
 
     /** Tables that can be long and are written only if asked for. */
     public enum Table {
-        STATE(Map.of("state.csv", Tables::state)),
-        CHANGES(new TreeMap<>(Map.of("changes.csv", Tables::changes, "changes.txt",
-        (capture, csvRaw, out) -> Tables.sentences(capture, out))));
+        STATE(Map.of("state.csv", PeriodTables::state)),
+        CHANGES(new TreeMap<>(Map.of("changes.csv", PeriodTables::changes, "changes.txt", PeriodTables::sentences))),
+        ACCESS(Map.of("access.csv", PeriodTables::access));
 
         private final Map<String, Tabulated> files;
 
@@ -111,17 +131,16 @@ public final class CompliancePackage {
     }
 
     private interface Tabulated {
-        void write(CaptureInput capture, boolean csvRaw, Consumer<String> out) throws IOException;
+        void write(PeriodTables period, Consumer<String> out) throws IOException;
     }
 
     /** Writes a file that may be too long for memory. */
-    private static Manifest.Output write(OutputFolder folder, String prefix, String name, Tabulated table, CaptureInput capture,
-        boolean csvRaw)
+    private static Manifest.Output write(OutputFolder folder, String prefix, String name, Tabulated table, PeriodTables period)
         throws OutputRefused {
         folder.write(prefix + name, stream -> {
             Writer out = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
             try {
-                table.write(capture, csvRaw, text -> append(out, text));
+                table.write(period, text -> append(out, text));
             } catch (UncheckedIOException failed) {
                 throw failed.getCause();
             }
@@ -144,15 +163,23 @@ public final class CompliancePackage {
     }
 
     /** The files that are the same, byte for byte, in every run on the same input. */
-    private static Map<String, String> outputs(CaptureInput capture, AuditReport report, boolean csvRaw, CaseFile caseFile) {
-        List<Timeline> timelines = report.clusters().stream().map(cluster -> ClusterLanes.of(capture, cluster)).toList();
+    private static Map<String, String> outputs(PeriodTables period, AuditReport report, CaseFile caseFile) {
+        CaptureInput capture = period.narrowed();
+        boolean csvRaw = period.csvRaw();
+        List<Timeline> timelines = new ArrayList<>();
+        for (PeriodAccount account : period.accounts()) {
+            Timeline whole = ClusterLanes.of(capture, report.clusters().get(timelines.size()));
+            timelines.add(account.isWhole() ? whole : whole.within(account.period()));
+        }
         Map<String, String> outputs = new LinkedHashMap<>();
-        outputs.put("report.txt", AuditText.render(report, NextCommand.COPIES, Style.PLAIN));
-        outputs.put("report.html", AuditHtml.render(report, timelines, caseFile));
+        outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
+            + AuditText.render(report, NextCommand.COPIES, Style.PLAIN));
+        outputs.put("report.html", AuditHtml.render(report, timelines, caseFile, period.sections()));
+        outputs.put("coverage.csv", period.coverage());
         outputs.put("outcomes.csv", AuditCsv.render(report, csvRaw));
         outputs.put("findings.csv", AuditCsv.findings(report, csvRaw));
         outputs.put("incidents.csv", IncidentsCsv.render(capture.analyses().stream().map(ChosenIncidents::of).toList(), csvRaw));
-        outputs.put("voters.csv", VotersCsv.render(capture, OptionalLong.empty(), csvRaw));
+        outputs.put("voters.csv", period.voters());
         outputs.put("timeline.csv", TimelineCsv.render(timelines, csvRaw));
         outputs.put("report.json", Json.write(Documents.audit(report)));
         outputs.put("report.sarif", Sarif.render(report));

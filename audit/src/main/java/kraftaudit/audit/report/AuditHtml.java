@@ -67,10 +67,15 @@ public final class AuditHtml {
 
     /** @param timelines one for each cluster */
     public static String render(AuditReport report, List<Timeline> timelines, CaseFile caseFile) {
-        return new AuditHtml(report, timelines, caseFile).document();
+        return render(report, timelines, caseFile, List.of());
     }
 
-    private String document() {
+    /** With the account of a period on the first page. */
+    public static String render(AuditReport report, List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods) {
+        return new AuditHtml(report, timelines, caseFile).document(periods);
+    }
+
+    private String document(List<PeriodSection> periods) {
         String ids = String.join(", ", report.clusters().stream().map(AuditHtml::name).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids);
         page.open("header");
@@ -80,6 +85,7 @@ public final class AuditHtml {
         page.text(answers.tone().map(AuditHtml::sign).orElse("✓") + " " + answers.headline());
         page.close("p");
         page.close("header");
+        periods.forEach(period -> period.write(page));
         for (int i = 0; i < answers.clusters().size(); i++) {
             answers(answers.clusters().get(i), report.clusters().get(i).analysis());
         }

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.Cause;
 
 /** {@code voters} as CSV: a row for each voter and span; an unknown or empty set is one row with empty voter columns. */
 public final class VotersCsv {
@@ -27,6 +28,19 @@ public final class VotersCsv {
             for (Branch branch : cluster.branches()) {
                 Words.spans(branch, at).forEach(span -> rows(cells, cluster, span));
             }
+        }
+        return cells.toString();
+    }
+
+    /** The spans that overlap a period of each cluster. */
+    public static String render(List<CaptureHistory> clusters, List<Period> periods, boolean raw) {
+        Cells cells = new Cells(raw, HEADER);
+        for (int i = 0; i < clusters.size(); i++) {
+            CaptureHistory cluster = clusters.get(i);
+            Period period = periods.get(i);
+            cluster.branches().stream().flatMap(branch -> Words.spans(branch, OptionalLong.empty()).stream())
+                .filter(span -> span.to() >= period.from() && span.from() <= period.to())
+                .forEach(span -> rows(cells, cluster, span));
         }
         return cells.toString();
     }

@@ -28,6 +28,8 @@ public record Coverage(Optional<Origin> from, Optional<Origin> until, List<Hole>
         UNREADABLE,
         /** No copy holds these offsets. */
         GAP,
+        /** The period that was asked for begins before the first record, or ends after the last. */
+        OUTSIDE_LOG,
         /** No checkpoint shows the state here, so only what the records change is known. */
         NO_CHECKPOINT,
         /** Records of an unknown type, or that cannot be decoded. */

@@ -18,6 +18,7 @@ public final class Journal implements Observer {
     private final long from;
     private final List<Change> changes = new ArrayList<>();
     private final List<Origin> times = new ArrayList<>();
+    private final List<Change> acrossGaps = new ArrayList<>();
     private long count;
 
     /** @param from the first offset that counts */
@@ -41,6 +42,7 @@ public final class Journal implements Observer {
     public void restored(Origin at, ClusterState state, List<Change> acrossGap) {
         if (at.offset() >= from) {
             keep(acrossGap);
+            acrossGaps.addAll(acrossGap);
         }
     }
 
@@ -58,6 +60,21 @@ public final class Journal implements Observer {
     /** Changes of topics, settings, ACLs, quotas, users, tokens, features and controllers, in the order of the log. */
     public List<Change> changes() {
         return Collections.unmodifiableList(changes);
+    }
+
+    /** How the state after each gap differs from that before it, in things of every kind. */
+    public List<Change> acrossGaps() {
+        return Collections.unmodifiableList(acrossGaps);
+    }
+
+    /** With only the {@link #changes} at offsets {@code [first, end)}. */
+    public Journal within(long first, long end) {
+        Journal part = new Journal(from);
+        changes.stream().filter(change -> change.at().offset() >= first && change.at().offset() < end).forEach(part.changes::add);
+        part.times.addAll(times);
+        part.acrossGaps.addAll(acrossGaps);
+        part.count = count;
+        return part;
     }
 
     /** The first and the last record of each decision. */

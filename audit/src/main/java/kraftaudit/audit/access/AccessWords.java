@@ -1,0 +1,88 @@
+package kraftaudit.audit.access;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.access.AccessSpan;
+import kraftaudit.replay.access.Acl;
+import kraftaudit.replay.access.Hosts;
+import kraftaudit.replay.access.Operation;
+import kraftaudit.replay.access.Resource;
+import kraftaudit.replay.access.ResourceType;
+import kraftaudit.replay.access.Ruling;
+import kraftaudit.replay.state.AclBinding;
+
+/** Why a request has its answer. */
+final class AccessWords {
+    private static final int NAMED = 5;
+    private static final String DEFAULT = "no ACL applies to the resource, and allow.everyone.if.no.acl.found is ";
+
+    private AccessWords() {
+    }
+
+    /** @param settings whether to name the conditions that are the same for a whole cluster */
+    static String because(AccessSpan span, boolean settings) {
+        Ruling ruling = span.ruling();
+        List<String> parts = new ArrayList<>();
+        boolean blind = ruling.conditions().contains(Ruling.Condition.MISSING_LOG);
+        if (ruling.reason() != Ruling.Reason.UNKNOWN) {
+            parts.add((blind ? "last known: " : "") + reason(ruling));
+        }
+        if (!ruling.exceptions().isEmpty()) {
+            parts.add("except for " + acls(ruling.exceptions()));
+        }
+        ruling.conditions().stream().filter(condition -> settings || condition != Ruling.Condition.SUPER_USERS_UNKNOWN
+            && condition != Ruling.Condition.OTHER_AUTHORIZER).map(AccessWords::condition).forEach(parts::add);
+        span.status().filter(status -> status != Status.PROVEN)
+            .ifPresent(status -> parts.add("if the record that began this was committed (" + status + ")"));
+        return String.join("; ", parts);
+    }
+
+    private static String reason(Ruling ruling) {
+        return switch (ruling.reason()) {
+            case SUPER_USER -> "listed in super.users";
+            case ALLOW_ACL, DENY_ACL, UNKNOWN -> acls(ruling.acls());
+            case NOT_GRANTED -> "no ACL allows it";
+            case OPEN_BY_DEFAULT -> DEFAULT + "true";
+            case CLOSED_BY_DEFAULT -> DEFAULT + "false";
+            case UNKNOWN_DEFAULT -> "no ACL applies to the resource: allowed if allow.everyone.if.no.acl.found is true";
+            case IMPOSSIBLE_HOST -> acls(ruling.acls()) + " has no effect: Kafka compares IP addresses in their full form";
+        };
+    }
+
+    private static String condition(Ruling.Condition condition) {
+        return switch (condition) {
+            case SUPER_USERS_UNKNOWN -> "unless listed in super.users";
+            case SOMETIMES_SUPER_USER -> "only some of the server.properties list it in super.users";
+            case OTHER_AUTHORIZER -> "if StandardAuthorizer is in use, which server.properties does not say";
+            case UNKNOWN_ACL -> "an ACL whose fields no copy shows may decide otherwise";
+            case MISSING_LOG -> "no copy shows all ACLs of this time";
+            case SPLIT_QUORUM -> "brokers that followed the other quorum may have had other ACLs";
+        };
+    }
+
+    private static String acls(List<Acl> acls) {
+        return acls.stream().limit(NAMED).map(AccessWords::acl).collect(Collectors.joining(" and "))
+            + (acls.size() > NAMED ? " and " + (acls.size() - NAMED) + " more" : "");
+    }
+
+    private static String acl(Acl acl) {
+        AclBinding binding = acl.binding();
+        return binding.principal() + (acl.allows() ? " ALLOW " : " DENY ")
+            + Operation.values()[binding.operation() - Operation.ALL.code()] + " on " + resource(acl.resource())
+            + from(binding.host()) + (acl.created().checkpoint() ? " (set before offset " + (acl.created().offset() + 1)
+                : " (offset " + acl.created().offset()) + ")";
+    }
+
+    static String from(String host) {
+        return host.equals(Hosts.ANY) ? "" : " from " + host;
+    }
+
+    static String resource(Resource resource) {
+        if (resource.type() == ResourceType.ANY) {
+            return resource.equals(Resource.EVERYTHING) ? "every resource" : "resources without an ACL";
+        }
+        return resource.type() + " " + resource.name() + (resource.match() == Resource.Match.PREFIXED ? " (prefixed)" : "");
+    }
+}

@@ -1,0 +1,131 @@
+package kraftaudit.audit.period;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.access.AccessRow;
+import kraftaudit.audit.access.ClusterAccess;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.changes.ChangeRow;
+import kraftaudit.audit.changes.LoggedChange;
+import kraftaudit.audit.changes.Rows;
+import kraftaudit.audit.changes.StateAt;
+import kraftaudit.audit.changes.StateRow;
+import kraftaudit.audit.changes.Tables;
+import kraftaudit.audit.report.Cells;
+import kraftaudit.audit.report.PeriodSection;
+import kraftaudit.audit.report.VotersCsv;
+import kraftaudit.audit.report.Words;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.access.AccessQuery;
+import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.state.ClusterState;
+
+/**
+ * The tables of a case folder that depend on its period. They are written while the log is read.
+ *
+ * @param accounts   one for each cluster
+ * @param authorizer settings that take precedence over those in the capture
+ */
+public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, Authorizer authorizer, boolean csvRaw) {
+    public static final List<String> COVERAGE = List.of("cluster_id", "covered", "from", "until", "from_offset", "until_offset",
+        "coverage", "unproven_records", "net_changes", "note");
+    public static final List<String> GAPS = List.of("cluster_id", "from", "until", "from_offset", "until_offset", "kind", "name",
+        "action", "attribute", "before", "after");
+
+    public PeriodTables {
+        accounts = List.copyOf(accounts);
+    }
+
+    /** @param periods one for each cluster, or none for all of each log */
+    public static PeriodTables of(CaptureInput capture, List<Period> periods, Authorizer authorizer, boolean csvRaw)
+        throws IOException {
+        List<PeriodAccount> accounts = new ArrayList<>();
+        for (Analysis analysis : capture.analyses()) {
+            accounts.add(new PeriodAccount(analysis, periods.isEmpty() ? PeriodAccount.WHOLE : periods.get(accounts.size())));
+        }
+        return new PeriodTables(capture, accounts, authorizer, csvRaw);
+    }
+
+    /** The capture to audit: it has only the incidents of the period. */
+    public CaptureInput narrowed() {
+        return new CaptureInput(capture.capture(), capture.clusters(), capture.profile(), capture.schemas(), capture.files(),
+            accounts.stream().map(PeriodAccount::narrowed).toList());
+    }
+
+    public List<PeriodSection> sections() {
+        return accounts.stream().flatMap(account -> PeriodWords.section(account).stream()).toList();
+    }
+
+    public String coverage() {
+        Cells cells = new Cells(csvRaw, COVERAGE);
+        for (PeriodAccount account : accounts) {
+            for (Stretch stretch : account.stretches()) {
+                cells.text(Words.clusterId(account.analysis().cluster()))
+                    .text(Boolean.toString(stretch.extent() == Stretch.Extent.COVERED));
+                bounds(cells, stretch).text(stretch.extent().name())
+                    .number(stretch.isHeld() ? OptionalLong.of(stretch.unproven()) : OptionalLong.empty())
+                    .number(stretch.net().stream().mapToLong(List::size).findFirst()).text(PeriodWords.note(stretch)).end();
+            }
+        }
+        return cells.toString();
+    }
+
+    private static Cells bounds(Cells cells, Stretch stretch) {
+        return cells.time(stretch.from()).time(stretch.until()).number(stretch.fromOffset()).number(stretch.untilOffset());
+    }
+
+    /** The net difference across each gap. */
+    public void gaps(Consumer<String> out) {
+        Cells cells = new Cells(csvRaw, GAPS);
+        for (PeriodAccount account : accounts) {
+            CaptureHistory cluster = account.analysis().cluster();
+            for (Stretch gap : account.stretches()) {
+                gap.net().orElse(List.of()).stream().flatMap(change -> ChangeRow.of(cluster, new LoggedChange(change, cluster)))
+                    .forEach(row -> bounds(cells.text(row.clusterId()), gap).text(row.kind()).text(row.name()).text(row.action())
+                        .text(row.attribute()).text(row.before()).text(row.after()).end());
+                out.accept(cells.take());
+            }
+        }
+    }
+
+    public String voters() {
+        return VotersCsv.render(capture.clusters(), accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw);
+    }
+
+    /** The state at the last moment of the period that the copies cover. */
+    public void state(Consumer<String> out) throws IOException {
+        Rows rows = Rows.csv(out, csvRaw, StateRow.HEADER);
+        for (PeriodAccount account : accounts) {
+            CaptureHistory cluster = account.analysis().cluster();
+            try (StateAt fold = new StateAt(capture, cluster)) {
+                boolean atEnd = account.isWhole() || account.lastHeld().orElse(-1) > account.analysis().last().offset();
+                Optional<ClusterState> state = atEnd ? account.analysis().orThrow().end()
+                    : account.lastHeld().isPresent() ? fold.at(account.lastHeld().getAsLong()) : Optional.empty();
+                state.ifPresent(known -> known.entities().forEach(entity -> rows.addAll(StateRow.of(cluster, entity))));
+            }
+        }
+        rows.flush();
+    }
+
+    public void changes(Consumer<String> out) throws IOException {
+        Tables.changes(capture, accounts.stream().map(PeriodAccount::offsets).toList(), csvRaw, out);
+    }
+
+    public void sentences(Consumer<String> out) throws IOException {
+        Tables.sentences(capture, accounts.stream().map(PeriodAccount::offsets).toList(), out);
+    }
+
+    public void access(Consumer<String> out) throws IOException {
+        Rows rows = Rows.csv(out, csvRaw, AccessRow.HEADER);
+        for (PeriodAccount account : accounts) {
+            ClusterAccess.during(account.analysis(), AccessQuery.ALL, authorizer, account.period()).write(rows);
+        }
+        rows.flush();
+    }
+}

@@ -1,0 +1,146 @@
+package kraftaudit.replay.access;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.cluster.Decision;
+import kraftaudit.replay.cluster.Observer;
+import kraftaudit.replay.state.Action;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+
+/** Which ACLs and topics existed when. It divides the log into stages in which none of them changes. */
+public final class AclHistory implements Observer {
+    private final List<Stage> stages = new ArrayList<>();
+    private final List<Life> lives = new ArrayList<>();
+    private final Map<DirectoryId, Life> living = new HashMap<>();
+    private final Set<DirectoryId> unknown = new HashSet<>();
+    /** For each name, the first stage with such a topic and the first after the last one. */
+    private final Map<String, int[]> topics = new TreeMap<>();
+
+    /**
+     * @param highWatermark the first one in it
+     * @param began         the record that began it; for a gap, the record before it
+     * @param blind         whether records are missing, so that anything may have changed
+     * @param unknownAcls   whether ACLs exist of which only the id is known
+     */
+    record Stage(long highWatermark, Origin began, boolean blind, boolean unknownAcls) {
+    }
+
+    /** An ACL in the stages {@code [from, until)}. */
+    static final class Life {
+        final Acl acl;
+        final int from;
+        int until = Integer.MAX_VALUE;
+
+        private Life(Acl acl, int from) {
+            this.acl = acl;
+            this.from = from;
+        }
+    }
+
+    /** @param born when the first record was written, if the log begins at offset 0 */
+    public AclHistory(OptionalLong born) {
+        stages.add(new Stage(0, new Origin(-1, -1, born.orElse(-1), true), born.isEmpty(), false));
+    }
+
+    @Override
+    public void decided(Decision decision, ClusterState state) {
+        boolean changed = false;
+        for (Change change : decision.changes()) {
+            Kind kind = change.entity().kind();
+            changed |= kind == Kind.ACL || kind == Kind.TOPIC;
+            if (kind == Kind.ACL) {
+                remove(change.entity().id().orElseThrow());
+                if (change.action() != Action.DELETED) {
+                    add(change.entity(), change.at());
+                }
+            } else if (kind == Kind.TOPIC) {
+                topic(change.entity(), change.action() == Action.DELETED ? stages.size() : Integer.MAX_VALUE);
+            }
+        }
+        if (changed) {
+            begin(decision.last().offset() + 1, decision.last(), stages.get(stages.size() - 1).blind());
+        }
+    }
+
+    @Override
+    public void restored(Origin at, ClusterState state, List<Change> acrossGap) {
+        Set<DirectoryId> gone = new HashSet<>(living.keySet());
+        unknown.clear();
+        state.entities(Kind.ACL).filter(acl -> !gone.remove(acl.id().orElseThrow())).forEach(acl -> add(acl, at));
+        gone.forEach(this::remove);
+        topics.values().forEach(life -> life[1] = Math.min(life[1], stages.size()));
+        state.entities(Kind.TOPIC).forEach(topic -> topic(topic, Integer.MAX_VALUE));
+        begin(at.offset() + 1, at, false);
+    }
+
+    @Override
+    public void missing(Origin last) {
+        begin(last.offset() + 2, last, true);
+    }
+
+    private void begin(long highWatermark, Origin at, boolean blind) {
+        stages.add(new Stage(highWatermark, at, blind, !unknown.isEmpty()));
+    }
+
+    private void add(Entity entity, Origin at) {
+        DirectoryId id = entity.id().orElseThrow();
+        entity.acl().flatMap(Resource::of).ifPresentOrElse(resource -> {
+            Life life = new Life(new Acl(id, entity.acl().orElseThrow(), resource, at), stages.size());
+            lives.add(life);
+            living.put(id, life);
+        }, () -> unknown.add(id));
+    }
+
+    private void remove(DirectoryId id) {
+        unknown.remove(id);
+        Life life = living.remove(id);
+        if (life != null) {
+            life.until = stages.size();
+        }
+    }
+
+    private void topic(Entity topic, int until) {
+        if (topic.isNamed()) {
+            topics.computeIfAbsent(topic.name(), name -> new int[] {stages.size(), 0})[1] = until;
+        }
+    }
+
+    List<Stage> stages() {
+        return stages;
+    }
+
+    List<Life> lives() {
+        return lives;
+    }
+
+    /** The names of the topics that existed between two stages, both included. */
+    Stream<String> topics(int first, int last) {
+        return topics.entrySet().stream().filter(topic -> topic.getValue()[0] <= last && topic.getValue()[1] > first)
+            .map(Map.Entry::getKey);
+    }
+
+    /** The names of all topics that ever existed. */
+    public Set<String> topics() {
+        return Collections.unmodifiableSet(topics.keySet());
+    }
+
+    /** All principals that an ACL ever named. */
+    public Set<String> principals() {
+        return lives.stream().map(life -> life.acl.binding().principal()).collect(Collectors.toCollection(TreeSet::new));
+    }
+}
