@@ -43,6 +43,7 @@ public final class Commands {
             case "start" -> commands.start();
             case "audit" -> commands.audit();
             case "week" -> commands.week();
+            case "quarter" -> commands.print(DailyCaptures.group(commands.launcher, Path.of(args[2])), DailyCaptures.UNIT);
             case "state" -> commands.state();
             case "hashes" -> commands.hashes();
             case "sizes" -> commands.sizes();
