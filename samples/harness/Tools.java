@@ -28,7 +28,7 @@ import org.apache.kafka.common.utils.Time;
  * a line of its own behind what it printed.
  *
  * <p>{@code kafka-server-start SETTINGS} and {@code kafka-server-stop SETTINGS} return at once. While the node runs there
- * is a file {@code SETTINGS.running}.
+ * is a file {@code SETTINGS.running}. One that fails leaves {@code SETTINGS.died}.
  */
 class Tools {
     private static final Map<String, String> CLASSES = Map.ofEntries(
@@ -45,6 +45,8 @@ class Tools {
             Map.entry("kafka-topics", "org.apache.kafka.tools.TopicCommand"));
     /** The nodes that run here, by the file of their settings. */
     private static final Map<String, Node> NODES = new ConcurrentHashMap<>();
+    /** The settings of the node that a thread belongs to. */
+    private static final ThreadLocal<String> SETTINGS = new InheritableThreadLocal<>();
 
     public static void main(String[] options) throws Exception {
         boolean status = Arrays.asList(options).contains("--status");
@@ -91,9 +93,29 @@ class Tools {
             default:
                 break;
         }
-        Tool thread = new Tool(Class.forName(CLASSES.get(tool)).getMethod("main", String[].class), arguments);
+        Tool thread = new Tool(toolClass(tool).getMethod("main", String[].class), arguments);
         thread.start();
         return thread.status.get();
+    }
+
+    /** Some tools were still written in Scala in 3.9. */
+    private static Class<?> toolClass(String tool) throws ClassNotFoundException {
+        try {
+            return Class.forName(CLASSES.get(tool));
+        } catch (ClassNotFoundException older) {
+            return Class.forName(CLASSES.get(tool).replace("org.apache.kafka.tools", "kafka.admin"));
+        }
+    }
+
+    /** Notes that the node of this thread would have ended its process. */
+    private static void died() {
+        try {
+            if (SETTINGS.get() != null) {
+                Files.write(Path.of(SETTINGS.get() + ".died"), new byte[0]);
+            }
+        } catch (IOException e) {
+            e.printStackTrace();
+        }
     }
 
     private static class Tool extends Thread {
@@ -121,6 +143,7 @@ class Tools {
 
     private static int start(String settings) {
         try {
+            SETTINGS.set(settings);
             NODES.put(settings, new Node(settings));
             return 0;
         } catch (IOException | ReflectiveOperationException e) {
@@ -145,6 +168,7 @@ class Tools {
                     LockSupport.park();
                 }
             }
+            died();
             nodeEnds(Thread.currentThread().getName());
             throw new Error("the node ends itself");
         });
@@ -214,6 +238,7 @@ class Tools {
             try {
                 on.getClass().getMethod(method).invoke(on);
             } catch (ReflectiveOperationException e) {
+                died();
                 e.printStackTrace();
             }
         }

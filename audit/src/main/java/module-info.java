@@ -22,7 +22,9 @@ module kraftaudit.audit {
     exports kraftaudit.audit.replicas;
     exports kraftaudit.audit.report;
     exports kraftaudit.audit.rules;
+    exports kraftaudit.audit.start;
     exports kraftaudit.audit.timeline;
+    exports kraftaudit.audit.upgrades;
     exports kraftaudit.audit.words;
 
     // JSON is written from records, options are read into fields.
@@ -31,6 +33,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.changes to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.compare to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.incidents to com.fasterxml.jackson.databind;
+    opens kraftaudit.audit.partitions to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.files to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.cli to info.picocli;
     opens kraftaudit.audit.typed to info.picocli;

@@ -2,6 +2,7 @@ package kraftaudit.audit;
 
 import java.util.List;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
@@ -26,13 +27,19 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
 
     /** With analyses that do not report their progress. */
     public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile, Schemas schemas, Witnessed files) {
-        this(capture, clusters, profile, schemas, files, clusters.stream().map(cluster -> new Analysis(cluster, schemas, profile))
-            .toList());
+        this(capture, clusters, profile, schemas, files, Analysis.of(clusters, capture.others(), schemas, profile,
+            percent -> { }));
     }
 
     /** For histories without a check whether their files have changed. */
     public CaptureInput(Capture capture, List<CaptureHistory> clusters, Profile profile) {
         this(capture, clusters, profile, Schemas.builtIn(), new Witnessed(List.of(), List.of(), List.of()));
+    }
+
+    /** The same capture, for rules that also ask what stands in the way of a release. */
+    public CaptureInput upgradingTo(Release release) {
+        return new CaptureInput(capture, clusters, profile, schemas, files,
+            analyses.stream().map(analysis -> analysis.upgradingTo(release)).toList());
     }
 
     /** The history of a cluster's metadata. */

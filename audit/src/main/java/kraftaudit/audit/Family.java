@@ -11,7 +11,8 @@ public enum Family {
     I("identity files"),
     T("transactions"),
     R("across copies"),
-    H("health of the cluster");
+    H("health of the cluster"),
+    N("next start of the nodes");
 
     private final String title;
 

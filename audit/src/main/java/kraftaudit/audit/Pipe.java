@@ -109,9 +109,9 @@ public final class Pipe {
         }
         Witnessed files = look.again(taking, progress::read);
         progress.read(0);
-        List<CaptureHistory> clusters = Replay.replay(scans, settings.profile(), settings.options());
-        CapturedNodes nodes = new CapturedNodes(clusters, capture.others());
-        return new CaptureInput(capture, clusters, settings.profile(), settings.schemas(), files, clusters.stream()
-            .map(cluster -> new Analysis(cluster, settings.schemas(), settings.profile(), progress::examined, nodes)).toList());
+        List<CaptureHistory> clusters = CapturedNodes.withWholeNodes(Replay.replay(scans, settings.profile(), settings.options()),
+            capture.others());
+        return new CaptureInput(capture, clusters, settings.profile(), settings.schemas(), files, Analysis.of(clusters,
+            capture.others(), settings.schemas(), settings.profile(), progress::examined));
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
+import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
@@ -25,7 +26,7 @@ import kraftaudit.replay.state.Origin;
  *
  * @param worst the item of the timeline that shows it best
  */
-record Trouble(Incident incident, Optional<Item> worst) implements Entry {
+record Trouble(Incident incident, Optional<Item> worst, Replicas replicas) implements Entry {
     /** The list has room for this many; {@code kraft-audit incidents} has all. */
     static final int MOST = 200;
     private static final int NAMED = 5;
@@ -37,7 +38,7 @@ record Trouble(Incident incident, Optional<Item> worst) implements Entry {
 
     static List<Trouble> of(ClusterViewModel model, List<Incident> incidents) {
         return incidents.stream().filter(incident -> model.filter().get().statuses().contains(incident.status())).limit(MOST)
-            .map(incident -> new Trouble(incident, worst(model, incident))).toList();
+            .map(incident -> new Trouble(incident, worst(model, incident), model.report().analysis().replicas())).toList();
     }
 
     private static Optional<Item> worst(ClusterViewModel model, Incident incident) {
@@ -64,7 +65,7 @@ record Trouble(Incident incident, Optional<Item> worst) implements Entry {
 
     /** All facts, each on a line of its own. */
     String parts() {
-        return what() + IncidentFactSheet.of(incident, NAMED).stream().map(fact -> "\n" + (fact.get(0).isEmpty() ? ""
+        return what() + IncidentFactSheet.of(incident, replicas, NAMED).stream().map(fact -> "\n" + (fact.get(0).isEmpty() ? ""
             : fact.get(0) + ": ") + fact.get(1)).collect(Collectors.joining());
     }
 

@@ -13,10 +13,19 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import kraftaudit.audit.replicas.CapturedNodes;
+import kraftaudit.audit.replicas.Elections;
+import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.audit.upgrades.Import;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.record.Profile;
@@ -36,6 +45,7 @@ import kraftaudit.replay.health.HealthObserver;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Incidents;
 import kraftaudit.replay.health.QuorumHealth;
+import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Origin;
@@ -49,6 +59,11 @@ public final class Analysis {
     private final Profile profile;
     private final IntConsumer progress;
     private final CapturedNodes nodes;
+    private final Optional<Release> upgrade;
+    /** Those of all clusters of the capture. */
+    private final List<Analysis> all;
+    private final Elections elections = new Elections();
+    private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
     private Walked walked;
 
     private record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
@@ -57,8 +72,10 @@ public final class Analysis {
         AclHistory acls) {
     }
 
-    /** @param progress gets the percentage of the log that was walked; it may throw to end the work */
-    public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes) {
+    private Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes,
+        Optional<Release> upgrade, List<Analysis> all) {
+        this.upgrade = upgrade;
+        this.all = all;
         this.nodes = nodes;
         this.cluster = cluster;
         this.schemas = schemas;
@@ -67,7 +84,50 @@ public final class Analysis {
     }
 
     public Analysis(CaptureHistory cluster, Schemas schemas, Profile profile) {
-        this(cluster, schemas, profile, percent -> { }, new CapturedNodes(List.of(cluster), List.of()));
+        this(cluster, schemas, profile, percent -> { }, new CapturedNodes(List.of(cluster), List.of()), Optional.empty(),
+            List.of());
+    }
+
+    /**
+     * One for each cluster of a capture.
+     *
+     * @param others   the files outside the clusters' directories
+     * @param progress gets the percentage of the log that was walked; it may throw to end the work
+     */
+    public static List<Analysis> of(List<CaptureHistory> clusters, List<CapturedFile> others, Schemas schemas, Profile profile,
+        IntConsumer progress) {
+        CapturedNodes nodes = new CapturedNodes(clusters, others);
+        List<Analysis> all = new ArrayList<>();
+        clusters.forEach(cluster -> all.add(new Analysis(cluster, schemas, profile, progress, nodes, Optional.empty(), all)));
+        return List.copyOf(all);
+    }
+
+    /** A new analysis that also asks what stands in the way of a release. */
+    public Analysis upgradingTo(Release release) {
+        return new Analysis(cluster, schemas, profile, progress, nodes, Optional.of(release), all);
+    }
+
+    /** The release that was asked about. */
+    public Optional<Release> upgrade() {
+        return upgrade;
+    }
+
+    public Profile profile() {
+        return profile;
+    }
+
+    /** The other clusters of the capture. */
+    public List<Analysis> neighbours() {
+        return all.stream().filter(other -> other.cluster != cluster).toList();
+    }
+
+    /** A conclusion that is drawn once and then kept. */
+    public <T> T derived(Class<T> type, Function<Analysis, T> conclusion) {
+        // Not computeIfAbsent: one conclusion can ask for another.
+        if (!derived.containsKey(type)) {
+            derived.putIfAbsent(type, conclusion.apply(this));
+        }
+        return type.cast(derived.get(type));
     }
 
     public CaptureHistory cluster() {
@@ -82,6 +142,22 @@ public final class Analysis {
     /** The server.properties of the capture that belong to this cluster, by node id, also of nodes without a copy. */
     public SortedMap<Integer, ServerSettings> settings() {
         return nodes.settings(cluster);
+    }
+
+    /** Settings that belong to no copy. */
+    public List<FileReading<ServerSettings>> looseSettings() {
+        return nodes.loose();
+    }
+
+    /** Empty if the cluster shows no trace of ZooKeeper. */
+    public Optional<Migration> migration() {
+        return end().flatMap(end -> Migration.of(end, nodes()));
+    }
+
+    /** The partition folders, held against the state at the end. */
+    public Replicas replicas() {
+        return derived(Replicas.class, self -> new Replicas(cluster, nodes, end().filter(end -> last().offset() >= 0
+            && migration().filter(Migration::isBeforeImport).isEmpty()), journal().changes(), elections));
     }
 
     /** What the other answers cover. */
@@ -123,7 +199,10 @@ public final class Analysis {
     /** The same history with only the coverage, the changes and the incidents of a period. */
     public Analysis narrowed(Coverage coverage, Journal journal, List<Incident> incidents) {
         Walked all = walked();
-        Analysis part = new Analysis(cluster, schemas, profile, progress, nodes);
+        Analysis part = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, this.all);
+        // What the nodes hold now does not depend on the period.
+        part.derived.putAll(derived);
+        part.derived.put(Replicas.class, replicas());
         part.walked = new Walked(all.end(), all.last(), coverage, all.health(), journal, incidents, all.checkpoints(),
             all.unreplayable(), all.failure(), all.acls());
         return part;
@@ -188,9 +267,15 @@ public final class Analysis {
         List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
         AclHistory acls = new AclHistory(main.held().epochAt(0).isEmpty() ? OptionalLong.empty()
             : OptionalLong.of(new LogClock(cluster, main).timeAt(0)));
-        ClusterWalk.Result result = walk(main, List.of(observer, journal, acls), checkpoints);
+        ClusterWalk.Result result = walk(main, nodes().stream().anyMatch(NodeCopy::hasFolders)
+            ? List.of(observer, journal, acls, elections) : List.of(observer, journal, acls), checkpoints);
         Health health = observer.finish(result.end());
         List<Coverage.Hole> holes = new ArrayList<>(health.holes());
+        Migration.of(result.end(), nodes()).filter(Migration::isBeforeImport)
+            .ifPresent(migration -> holes.add(new Coverage.Hole(Coverage.Reason.IN_ZOOKEEPER, 0, Long.MAX_VALUE, 0)));
+        // Nobody changed what was imported.
+        List<Change> made = Import.of(cluster).map(imported -> journal.changes().stream()
+            .filter(change -> !imported.has(change.at())).toList()).orElse(journal.changes());
         Map<Branch, List<Unreplayable>> unreplayable = new HashMap<>(Map.of(main, result.unreplayable()));
         Map<Branch, Journal> forks = new LinkedHashMap<>();
         for (Branch other : cluster.branches().subList(1, cluster.branches().size())) {
@@ -207,7 +292,7 @@ public final class Analysis {
         }
         List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks);
         return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
-            Incidents.of(cluster, health, quorum, journal.changes(), result.last()), List.copyOf(checkpoints), unreplayable,
+            Incidents.of(cluster, health, quorum, made, result.last()), List.copyOf(checkpoints), unreplayable,
             Optional.empty(), acls);
     }
 
@@ -231,7 +316,8 @@ public final class Analysis {
     /** The same history and profile give the same answers. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Analysis that && cluster.equals(that.cluster) && profile.equals(that.profile);
+        return other instanceof Analysis that && cluster.equals(that.cluster) && profile.equals(that.profile)
+            && upgrade.equals(that.upgrade);
     }
 
     @Override

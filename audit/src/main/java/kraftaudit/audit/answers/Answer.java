@@ -2,7 +2,7 @@ package kraftaudit.audit.answers;
 
 /** A question that people ask about a cluster, with its answer in a few words and the reason. Neither ends with a full stop. */
 public sealed interface Answer permits CommittedVoters, LastChange, RecoverFrom, PartitionLeaders, Readiness,
-    Undecided {
+    Undecided, NodeAnswer {
     /** Two or three words, such as {@code Last change}. */
     String question();
 

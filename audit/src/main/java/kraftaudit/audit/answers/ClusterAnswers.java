@@ -2,10 +2,13 @@ package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
+import kraftaudit.audit.start.NextStart;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -38,7 +41,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         List<VotersSince> voters, List<FindingLine> findings) {
         this(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, voters, findings,
             new Overview(Coverage.none(Coverage.Reason.NO_LOG), English.count(copies, "copy"), List.of(), Optional.empty(),
-                List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided)));
+                List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided), List.of(),
+                    NextStart.NONE, Map.of()));
     }
 
     /**
@@ -89,7 +93,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
 
     /** All answers, in the order of every output. */
     public List<Answer> all() {
-        return List.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided);
+        return Stream.<Answer>concat(Stream.of(committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided),
+            overview.nodes().stream()).toList();
     }
 
     /** Recorded sets of the main branch. What each node was formatted with is left out: it says nothing about the quorum. */

@@ -13,7 +13,9 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -57,15 +59,25 @@ final class Headline {
         List<Concern> concerns = new ArrayList<>();
         Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList())
             .forEach(reformatted -> concerns.add(new Concern(Concern.Level.ACT_NOW, reformatted::advice)));
+        report.clusters().stream().flatMap(cluster -> Joint.of(cluster.analysis()).stream()).findFirst()
+            .ifPresent(joint -> concerns.add(new Concern(Concern.Level.ACT_NOW, () -> IncidentWords.sentence(joint.words())
+                + " Stop the new controllers, and keep that copy.")));
+        if (!concerns.isEmpty()) {
+            // All else follows from the two histories.
+            return concerns;
+        }
+        answers.forEach(cluster -> concerns.addAll(Concern.of(cluster.overview().start())));
         restart(findings).ifPresent(concerns::add);
-        found(findings, Severity.VIOLATION, "violation", Concern.Level.LOST).ifPresent(concerns::add);
+        found(findings, Severity.VIOLATION, "violation", Concern.Level.LOST)
+            .ifPresent(concerns::add);
         for (int i = 0; i < answers.size(); i++) {
             CaptureHistory cluster = report.clusters().get(i).cluster();
             answers.get(i).lastChange().change().filter(change -> change.status() == Status.LOST)
                 .ifPresent(change -> concerns.add(new Concern(Concern.Level.LOST, () -> lost(cluster, change))));
         }
         found(findings, Severity.IRREGULAR, "irregularity", Concern.Level.AT_RISK).ifPresent(concerns::add);
-        answers.forEach(cluster -> cluster.overview().incidents().forEach(incident -> concerns.add(Concern.of(incident))));
+        answers.forEach(cluster -> cluster.overview().incidents()
+            .forEach(incident -> concerns.add(Concern.of(incident, cluster.overview()))));
         concerns.sort(Comparator.comparing(Concern::level));
         return concerns;
     }
@@ -140,7 +152,7 @@ final class Headline {
 
     /** The root cause among the findings of a severity. */
     private static Optional<Concern> found(List<Finding> findings, Severity severity, String name, Concern.Level level) {
-        List<Finding> all = findings.stream().filter(f -> f.severity() == severity).toList();
+        List<Finding> all = findings.stream().filter(f -> f.severity() == severity && f.rule().family() != Family.N).toList();
         return all.stream().findFirst().map(root -> new Concern(level, () -> {
             FindingLine first = FindingLine.of(List.of(root)).get(0);
             long more = all.stream().mapToLong(Finding::count).sum() - 1;

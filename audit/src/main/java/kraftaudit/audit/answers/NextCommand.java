@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.start.UpgradeChecks;
 
 /**
  * The command that shows more about a finding, ready for a shell.
@@ -28,6 +30,9 @@ public record NextCommand(String name, String operand) {
         "R01", "R02", "R05", "R06", "R07", "R08", "V10");
 
     public static NextCommand of(Finding finding) {
+        if (finding.rule().family() == Family.N && !finding.ruleId().equals(UpgradeChecks.RULE)) {
+            return new NextCommand("partitions", "");
+        }
         if (COMPARED.contains(finding.ruleId())) {
             return new NextCommand("compare", "");
         }

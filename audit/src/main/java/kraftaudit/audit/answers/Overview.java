@@ -2,9 +2,15 @@ package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.CaptureHistory;
@@ -20,15 +26,22 @@ import kraftaudit.replay.state.Kind;
  * @param incidents worst first, without routine
  * @param routine   all routine on one line
  * @param brief     the answers that a first screen needs, in short words
+ * @param losses    what each incident with an unclean election cost
  */
 public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
-    List<Answer> brief) {
+    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses) {
     public Overview {
         incidents = List.copyOf(incidents);
         brief = List.copyOf(brief);
     }
 
+    /** Sentences for a first line. */
+    public String headline(Incident incident) {
+        return IncidentWords.headline(incident, losses.getOrDefault(incident, ""));
+    }
+
     static Overview of(Analysis analysis, CommittedVoters voters, List<Answer> brief) {
+        List<NodeAnswer> ofNodes = NodeAnswer.of(analysis);
         List<String> nodes = new ArrayList<>();
         copied(analysis.cluster(), voters.ids(), "voter").ifPresent(nodes::add);
         analysis.end().flatMap(end -> copied(analysis.cluster(), end.entities(Kind.BROKER).map(Entity::nodeId).toList(),
@@ -36,7 +49,10 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         String copies = nodes.isEmpty() ? English.count(analysis.cluster().copies().size(), "copy") : "copies of "
             + String.join(", ", nodes);
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
-            analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes()), brief);
+            analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes()),
+            Stream.concat(brief.stream(), ofNodes.stream()).toList(), ofNodes, NextStart.of(analysis),
+            analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
+                Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))));
     }
 
     /** The times of the first and the last record. */

@@ -8,6 +8,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.start.UpgradeChecks;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
@@ -100,14 +101,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
                 : English.and(behind.stream().map(Registrations.Registration::subject).toList())
                     + (behind.size() == 1 ? " does" : " do") + " not support " + first);
         }
-        if (history.clusterIds().size() > 1) {
-            obstacles.add("meta.properties name " + history.clusterIds().size() + " cluster ids");
-        }
-        List<String> without = history.copies().stream().filter(copy -> copy.id().clusterId().isEmpty())
-            .map(copy -> copy.id().name()).toList();
-        if (!without.isEmpty() && without.size() < history.copies().size()) {
-            obstacles.add("no cluster.id is known for " + English.and(without));
-        }
+        obstacles.addAll(UpgradeChecks.ofClusterId(history));
         return obstacles;
     }
 

@@ -19,6 +19,11 @@ public final class ChangeWords {
 
     /** What a group of changes amounts to, on one line. */
     public static String of(ChangeGroup group) {
+        return of(group, group.cause().map(cause -> of(cause.change())).orElse(""));
+    }
+
+    /** @param head the words for its cause */
+    static String of(ChangeGroup group, String head) {
         List<Change> effects = group.effects().stream().map(LoggedChange::change).toList();
         if (group.cause().isEmpty()) {
             return effects.size() == 1 ? of(effects.get(0)) : PartitionSentences.summary(effects);
@@ -33,9 +38,9 @@ public final class ChangeWords {
             String size = partitions.isEmpty() || !cause.entity().isNamed() ? "" : English.count(partitions.size(), "partition")
                 + copies(partitions.get(0));
             return Stream.of(size, settings).filter(part -> !part.isEmpty()).reduce((first, then) -> first + ", " + then)
-                .map(parts -> of(cause) + ": " + parts).orElseGet(() -> of(cause));
+                .map(parts -> head + ": " + parts).orElse(head);
         }
-        return of(cause) + (partitions.isEmpty() ? "" : partitions.size() == 1 ? ": " + of(partitions.get(0))
+        return head + (partitions.isEmpty() ? "" : partitions.size() == 1 ? ": " + of(partitions.get(0))
             : ": " + PartitionSentences.summary(partitions));
     }
 

@@ -7,7 +7,10 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.upgrades.Import;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 
 /** Groups of changes as lines below the day they happened on, written while the log is read. */
@@ -22,6 +25,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
     private final boolean details;
     private String day = "";
     private long groups;
+    private Optional<Import> imported = Optional.empty();
     /**
      * Whether the last lines were about records that may not be committed. This is said only once, since nearly all later records
      * are unproven too.
@@ -35,6 +39,20 @@ public final class ChangesText implements Consumer<ChangeGroup> {
         this.details = details;
     }
 
+    /** Tells the changes of this transaction as imported. */
+    public void mark(Import fromZooKeeper) {
+        imported = Optional.of(fromZooKeeper);
+    }
+
+    private String words(ChangeGroup group) {
+        Change first = group.first().change();
+        if (imported.isEmpty() || !imported.get().has(first.at()) || first.entity().kind() == Kind.CLUSTER) {
+            return ChangeWords.of(group);
+        }
+        return "imported from ZooKeeper: " + (first.entity().kind() == Kind.TOPIC
+            ? ChangeWords.of(group, "topic " + first.entity().name()) : ChangeWords.of(group));
+    }
+
     /** How many groups there were. */
     public long groups() {
         return groups;
@@ -45,7 +63,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
         Page page = new Page(style);
         for (ChangeGroup group : Grouping.groups(changes, false)) {
             groups++;
-            page.line(INDENT, INDENT + 2, ChangeWords.of(group));
+            page.line(INDENT, INDENT + 2, words(group));
             effects(group, INDENT + 2, page);
         }
         out.accept(page.toString());
@@ -59,7 +77,7 @@ public final class ChangesText implements Consumer<ChangeGroup> {
 
     @Override
     public void accept(ChangeGroup group) {
-        Page page = line(group.first(), ChangeWords.of(group));
+        Page page = line(group.first(), words(group));
         effects(group, WORDS + 2, page);
         out.accept(page.toString());
     }

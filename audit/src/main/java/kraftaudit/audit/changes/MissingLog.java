@@ -7,6 +7,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.LogSpan;
+import kraftaudit.audit.upgrades.Import;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.words.MigrationWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.LogClock;
@@ -30,6 +33,8 @@ public final class MissingLog {
         List<String> sentences = new ArrayList<>();
         for (Branch main : cluster.main().stream().toList()) {
             long start = main.held().startOffset();
+            Import.of(cluster).filter(imported -> imported.last() >= from && imported.first() < to)
+                .ifPresent(imported -> sentences.add(MigrationWords.of(imported)));
             if (main.held().isEmpty()) {
                 sentences.add("No copy holds a record of the log; this is what checkpoints say.");
             } else if (from < start) {
@@ -53,6 +58,9 @@ public final class MissingLog {
 
     /** A sentence about a state that a gap in the log makes uncertain; empty if nothing does. */
     public static Optional<String> doubted(ClusterState state) {
+        if (Migration.isStillInZooKeeper(state)) {
+            return Optional.of(MigrationWords.STILL_IN_ZOOKEEPER);
+        }
         return state.doubtedBelow() == 0 ? unnamed(state)
             : Optional.of("No checkpoint shows the state after that, so what was set before offset " + state.doubtedBelow()
             + " may have changed since, and more may exist than is shown.");

@@ -87,7 +87,7 @@ public final class OutageText implements Consumer<Outage> {
 
     /** The worst that can happen to a partition, as a clause. */
     static String unclean(int partitions) {
-        return English.count(partitions, "partition") + " got an unclean leader, so messages may be lost";
+        return English.count(partitions, "partition") + " got an unclean leader (`partitions` counts the lost messages)";
     }
 
     /** Such as {@code 2026-12-01 02:13:07Z}. */

@@ -78,7 +78,7 @@ final class OutageView {
             case FENCED, STOPPED -> "broker " + cause.node() + " fenced";
             case UNFENCED -> "broker " + cause.node() + " unfenced";
             case CONTROLLED_SHUTDOWN -> "broker " + cause.node() + " began a controlled shutdown";
-            case UNCLEAN_ELECTION -> "got an unclean leader, " + cause.node() + ", so messages may be lost";
+            case UNCLEAN_ELECTION -> "got an unclean leader, " + cause.node();
             default -> CauseWords.of(cause);
         };
     }

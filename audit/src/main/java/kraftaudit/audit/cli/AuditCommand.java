@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
@@ -37,8 +38,11 @@ import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.Sarif;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.start.UpgradeChecks;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.upgrades.Release;
+import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Command;
@@ -126,6 +130,10 @@ final class AuditCommand extends CaptureCommand {
         + "fails does not stop the others; --jobs sets how many run at a time")
     private boolean each;
 
+    @Option(names = "--upgrade-to", paramLabel = "RELEASE",
+        description = "also say what stands in the way of this release of Kafka, such as 4.4")
+    private Optional<String> upgrade = Optional.empty();
+
     @Mixin
     private PeriodOptions period;
 
@@ -161,6 +169,12 @@ final class AuditCommand extends CaptureCommand {
     @Override
     void check() throws WrongUsage {
         period.check();
+        if (upgrade.isPresent() && upgrade.flatMap(Release::parse).filter(to -> UpgradeChecks.levelOf(to).isPresent())
+            .isEmpty()) {
+            throw new WrongUsage("--upgrade-to: expected a release of Kafka from 3.0 to "
+                + Release.parse(MetadataVersions.name(MetadataVersions.highestKnown())).orElseThrow() + ", got '" + upgrade.get()
+                + "'");
+        }
         if (period.isGiven() && folder.isEmpty() && (format != Format.TEXT || details || each)) {
             throw new WrongUsage("--at, --since and --until go with the short report or --output; `kraft-audit timeline` has "
                 + "them for every format");
@@ -185,6 +199,12 @@ final class AuditCommand extends CaptureCommand {
             throw new WrongUsage((overwrite ? "--overwrite" : caseName.isPresent() ? "--case" : "--examiner")
                 + " goes with --output");
         }
+    }
+
+    @Override
+    CaptureInput load(Capture capture, Pipe.Settings settings, boolean hashes) {
+        CaptureInput loaded = super.load(capture, settings, hashes);
+        return upgrade.flatMap(Release::parse).map(loaded::upgradingTo).orElse(loaded);
     }
 
     /** SARIF names the hash of every file. */

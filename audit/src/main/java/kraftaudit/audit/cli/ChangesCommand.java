@@ -19,7 +19,10 @@ import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.upgrades.Import;
+import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.MigrationWords;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Kind;
 import picocli.CommandLine.Command;
@@ -123,7 +126,7 @@ final class ChangesCommand extends CaptureCommand {
             ClusterChanges.Outages found = changes.outages(text);
             if (found.partitions()) {
                 text.write(found, page);
-            } else {
+            } else if (analysis.migration().filter(Migration::isBeforeImport).isEmpty()) {
                 page.line(0, 2, wanted.wanted().isAll() ? "There were no partitions." : "No partition matches these options.");
             }
             out.print(page);
@@ -134,6 +137,7 @@ final class ChangesCommand extends CaptureCommand {
         }
         out.print(page);
         ChangesText text = new ChangesText(out::print, output().style(), details);
+        Import.of(analysis.cluster()).ifPresent(text::mark);
         if (net) {
             text.net(changes.net());
         } else if (details || !wanted.wanted().isAll()) {
@@ -143,7 +147,9 @@ final class ChangesCommand extends CaptureCommand {
             changes.groups(folded);
             folded.finish().ifPresent(sentence -> out.print(new Page(output().style()).line(0, 2, sentence)));
         }
-        if (text.groups() == 0) {
+        if (text.groups() == 0 && analysis.migration().filter(Migration::isBeforeImport).isPresent()) {
+            out.print(new Page(output().style()).line(0, 2, MigrationWords.STILL_IN_ZOOKEEPER));
+        } else if (text.groups() == 0) {
             out.print(new Page(output().style())
                 .line(0, 2, wanted.wanted().isAll() ? "Nothing changed." : "Nothing that matches these options changed."));
         }

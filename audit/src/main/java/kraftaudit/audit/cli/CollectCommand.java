@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kraftaudit.reader.identity.ServerSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -17,7 +18,9 @@ import picocli.CommandLine.Spec;
     description = {"", "Prints a shell script that copies the metadata log and the small files of a node's log directories",
         "and writes them as a tar. It runs on the node, needs no tar, and writes nothing there.",
         "It ends with 1 if anything could not be copied. The archive holds credentials: keep it private.",
-        "Name each folder of log.dirs and metadata.log.dir, or one that holds them all.", ""},
+        "Name each folder of log.dirs and metadata.log.dir, or one that holds them all.",
+        "Name its server.properties too: only harmless keys are copied. Partition folders are listed,",
+        "with their topic ids and leader epochs. No message leaves the node.", ""},
     footer = {"", "Examples:", "  umask 077; set -C",
         "  kraft-audit collect | ssh controller1 sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | kubectl exec -i controller1 -- sh -s -- /var/lib/kafka > controller1.tar",
@@ -37,7 +40,8 @@ final class CollectCommand implements Callable<Integer> {
                 + "/var/lib/kafka > NODE.tar");
         }
         try (InputStream in = CollectCommand.class.getResourceAsStream("collect.sh")) {
-            spec.commandLine().getOut().print(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            spec.commandLine().getOut().print(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                .replace("@KEYS@", String.join(" ", ServerSettings.KEYS)));
         }
         return ExitCode.NOTHING;
     }

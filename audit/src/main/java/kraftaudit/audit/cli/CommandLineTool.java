@@ -46,6 +46,7 @@ public final class CommandLineTool {
         COMMANDS.put("state", StateCommand.class);
         COMMANDS.put("changes", ChangesCommand.class);
         COMMANDS.put("incidents", IncidentsCommand.class);
+        COMMANDS.put("partitions", PartitionsCommand.class);
         COMMANDS.put("access", AccessCommand.class);
         COMMANDS.put("compare", CompareCommand.class);
         COMMANDS.put("recover", RecoverCommand.class);

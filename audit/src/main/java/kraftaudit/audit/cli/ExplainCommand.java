@@ -11,6 +11,7 @@ import kraftaudit.audit.report.RulesReport;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Suggestions;
+import kraftaudit.audit.start.KafkaMessages;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,10 +24,10 @@ import picocli.CommandLine.Spec;
     description = {"", "Explains a rule by its id, and every proof, status and term that reports use. Without a WORD it lists "
         + "them.", ""},
     footer = {"", "Examples:", "  kraft-audit explain V10", "  kraft-audit explain MAJORITY",
-    "  kraft-audit explain high watermark"})
+    "  kraft-audit explain high watermark", "  kraft-audit explain 'Stored node id 2 does not match previous node id 1'"})
 final class ExplainCommand implements Callable<Integer>, OutputOptions.Has {
     @Parameters(paramLabel = "WORD", arity = "0..*", completionCandidates = Candidates.Words.class,
-        description = "a rule id or a word of a report")
+        description = "a rule id, a word of a report, or an error message of Kafka in quotes")
     private List<String> words = List.of();
     @Mixin
     private OutputOptions output;
@@ -49,6 +50,15 @@ final class ExplainCommand implements Callable<Integer>, OutputOptions.Has {
         Optional<Rule> rule = Rules.find(word);
         if (rule.isPresent()) {
             return RulesReport.page(rule.get()).orElseThrow();
+        }
+        List<KafkaMessages.Known> messages = KafkaMessages.find(word);
+        if (!messages.isEmpty() && Glossary.find(word).isEmpty()) {
+            Page page = new Page(style);
+            messages.forEach(message -> page.line(0, 0, message.meaning())
+                .line(2, 4, "Rule " + message.rule() + " should hold: " + Rules.find(message.rule()).orElseThrow().title() + ".")
+                .line(2, 4, "Check it: kraft-audit " + message.command())
+                .line(2, 4, "More: kraft-audit explain " + message.rule()).blank());
+            return page.line(0, 0, "PATH... are the log directories and server.properties of the nodes, or copies.").toString();
         }
         List<String> known = new ArrayList<>(Glossary.words());
         Rules.ALL.forEach(r -> known.add(r.id()));

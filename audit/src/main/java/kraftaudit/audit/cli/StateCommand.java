@@ -19,6 +19,7 @@ import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.typed.MomentNotes;
+import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Change;
@@ -99,6 +100,7 @@ final class StateCommand extends CaptureCommand {
         out.print(page);
         if (!new StateText(cluster, out::print, output().style(), details).write(fold.state(), shown)) {
             Page nothing = new Page(output().style()).line(0, 2, fold.isComplete()
+                && !Migration.isStillInZooKeeper(fold.state())
                 ? "Nothing there matches these options." : "Nothing that is known there matches these options.");
             NothingFits.sentences(fold, shown).forEach(sentence -> nothing.line(0, 2, sentence));
             out.print(nothing);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.Wanted;
+import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
@@ -22,7 +23,7 @@ import kraftaudit.replay.state.Kind;
  * @param changes   what people changed in the period
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
-    List<Change> changes) {
+    List<Change> changes, Replicas replicas) {
     /** All of them. */
     public static ChosenIncidents of(Analysis analysis) {
         return of(analysis, Period.ofOffsets(0, Long.MAX_VALUE), Wanted.ALL);
@@ -35,7 +36,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             analysis.incidents().stream().filter(incident -> overlaps(incident, period, to) && isWanted(incident, wanted))
             .toList(),
             analysis.journal().changes().stream().filter(change -> change.at().offset() >= period.from()
-            && change.at().offset() < to && wanted.wants(change)).toList());
+            && change.at().offset() < to && wanted.wants(change)).toList(), analysis.replicas());
     }
 
     private static boolean overlaps(Incident incident, Period period, long to) {

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.audit.report.AnswersDocument;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.LossWords;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -36,7 +38,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         int uncleanLeaders,
         String summary, int lastLeadersReturned, Optional<String> endedBy, Optional<String> trigger, List<TopicReach> offline,
         List<TopicReach> belowMinIsr,
-        List<TopicReach> unclean, List<EarlierChange> before) {
+        List<TopicReach> unclean, List<EarlierChange> before, Optional<String> messages) {
     }
 
     /** @param topic null if no copy has the name */
@@ -54,10 +56,11 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
     }
 
     static List<IncidentEntry> entries(ChosenIncidents cluster) {
-        return IntStream.range(0, cluster.incidents().size()).mapToObj(i -> entry(i + 1, cluster.incidents().get(i))).toList();
+        return IntStream.range(0, cluster.incidents().size())
+            .mapToObj(i -> entry(i + 1, cluster.incidents().get(i), cluster.replicas())).toList();
     }
 
-    private static IncidentEntry entry(int rank, Incident incident) {
+    private static IncidentEntry entry(int rank, Incident incident, Replicas replicas) {
         Optional<Origin> until = incident.lasts() ? Optional.empty() : Optional.of(incident.until());
         return new IncidentEntry(rank, incident.type(), incident.planned(), Times.iso(incident.from().timestamp()),
             until.flatMap(at -> Times.iso(at.timestamp())), incident.from().offset(),
@@ -68,7 +71,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             : Optional.of(IncidentWords.trigger(incident)),
             topics(incident.offline()), topics(incident.belowMinIsr()), topics(incident.unclean()),
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
-            ChangeSentences.of(change))).toList());
+            ChangeSentences.of(change))).toList(),
+            incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, replicas)));
     }
 
     private static List<TopicReach> topics(Reach reach) {

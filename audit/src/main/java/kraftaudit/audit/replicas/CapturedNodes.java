@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
@@ -31,6 +32,28 @@ public final class CapturedNodes {
         this.others = List.copyOf(others);
     }
 
+    /**
+     * Returns the clusters without those that are only further disks of a node in another cluster. Such a disk has another
+     * cluster id than the node's metadata log, or one of the two has none.
+     */
+    public static List<CaptureHistory> withWholeNodes(List<CaptureHistory> clusters, List<CapturedFile> others) {
+        if (clusters.size() == 1) {
+            return clusters;
+        }
+        CapturedNodes nodes = new CapturedNodes(clusters, others);
+        List<CaptureHistory> parts = clusters.stream().filter(one -> one.copies().isEmpty() && nodes.all(one).isEmpty()
+            && scans(one).allMatch(scan -> scan.directory().one(FileKind.BROKER_CHECKPOINT).isPresent())).toList();
+        return clusters.stream().filter(one -> !parts.contains(one)).map(one -> {
+            List<CaptureHistory.OtherDirectory> more = parts.stream().flatMap(part -> part.others().stream())
+                .filter(other -> nodes.all(one).stream().flatMap(node -> node.disks().stream())
+                    .anyMatch(disk -> disk.scan().orElse(null) == other.scan())).toList();
+            return more.isEmpty() ? one : new CaptureHistory(Stream.concat(one.clusterIds().stream(),
+                more.stream().flatMap(other -> other.id().clusterId().stream())).distinct().sorted().toList(), one.copies(),
+                one.branches(), Stream.concat(one.others().stream(), more.stream()).toList(), one.conflict(), one.tiedByIdOnly(),
+                one.options());
+        }).toList();
+    }
+
     private synchronized NodeCopies found() {
         if (found == null) {
             found = NodeCopies.of(clusters.stream().flatMap(CapturedNodes::scans).toList(), others);
@@ -41,10 +64,6 @@ public final class CapturedNodes {
     private static Stream<DirectoryScan> scans(CaptureHistory cluster) {
         return Stream.concat(cluster.copies().stream().map(CopyHistory::scan),
             cluster.others().stream().map(CaptureHistory.OtherDirectory::scan));
-    }
-
-    public List<CaptureHistory> clusters() {
-        return clusters;
     }
 
     /** Every copy of every node of a cluster. */
@@ -59,7 +78,9 @@ public final class CapturedNodes {
     public List<NodeCopy> newest(CaptureHistory cluster) {
         Map<Integer, List<NodeCopy>> byId = all(cluster).stream()
             .collect(Collectors.groupingBy(NodeCopy::id, TreeMap::new, Collectors.toList()));
-        Comparator<NodeCopy> age = Comparator.comparingLong(NodeCopy::lastTime).thenComparing(NodeCopy::hasFolders)
+        Comparator<NodeCopy> age = Comparator.comparing((NodeCopy node) -> BrokerCopy.history(node, cluster)
+                .filter(copy -> cluster.series().isCurrent(copy.id().name())).isPresent())
+            .thenComparingLong(NodeCopy::lastTime).thenComparing(NodeCopy::hasFolders)
             .thenComparing(node -> node.disks().get(0).label());
         return byId.entrySet().stream().flatMap(same -> same.getKey() < 0 ? same.getValue().stream()
             : Stream.of(Collections.max(same.getValue(), age))).toList();

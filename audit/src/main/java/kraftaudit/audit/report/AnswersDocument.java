@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
+import kraftaudit.audit.answers.NodeAnswer;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.words.CoverageWords;
-import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.Coverage;
 
@@ -18,12 +18,12 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
     public record ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
                                   LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided,
                                   CoverageAnswer coverage,
-        List<String> incidents, Optional<String> routine) {
+        List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes) {
         /** For a cluster whose history was not examined. */
         public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
             LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided) {
             this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided,
-                CoverageAnswer.of(Coverage.none(Coverage.Reason.NO_LOG)), List.of(), Optional.empty());
+                CoverageAnswer.of(Coverage.none(Coverage.Reason.NO_LOG)), List.of(), Optional.empty(), List.of());
         }
     }
 
@@ -92,6 +92,7 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
             new Kip1262Answer(cluster.kip1262().state(), cluster.kip1262().obstacles(), cluster.kip1262().reason()),
             new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()),
             CoverageAnswer.of(cluster.overview().coverage()),
-            cluster.overview().incidents().stream().map(IncidentWords::headline).toList(), cluster.overview().routine());
+            cluster.overview().incidents().stream().map(cluster.overview()::headline).toList(), cluster.overview().routine(),
+            cluster.overview().nodes());
     }
 }

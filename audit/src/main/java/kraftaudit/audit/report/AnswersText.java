@@ -18,6 +18,8 @@ import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.start.UpgradeChecks;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.TimeWords;
@@ -40,6 +42,7 @@ public final class AnswersText {
         + " stands for the folder or archive that was audited.";
     /** How many incidents are listed. */
     private static final int INCIDENTS = 4;
+    private static final int FIX_LINES = 8;
     static final NextCommand MORE = new NextCommand("incidents", "--details");
 
     private AnswersText() {
@@ -116,14 +119,26 @@ public final class AnswersText {
         }
         urgent.forEach(finding -> {
             List<String> steps = RulesReport.advice(finding.ruleId());
+            List<Problem.Step> fix = fix(answers, finding);
             for (int i = 0; i < steps.size(); i++) {
                 page.line(i == 0 ? 2 : 7, 7, (i == 0 ? finding.ruleId() + "  " : "") + steps.get(i));
             }
+            FixText.variables(fix).ifPresent(sentence -> page.line(7, 7, sentence));
+            FixText.steps(page, fix);
             if (!isIncident(finding)) {
                 page.command(7, finding.next().line(paths));
             }
         });
         return true;
+    }
+
+    /** The fix of a rule's worst problem, if it is short: {@code partitions} has them all, except those for one release. */
+    static List<Problem.Step> fix(Answers answers, FindingLine finding) {
+        Stream<Problem> problems = answers.clusters().stream()
+            .flatMap(cluster -> cluster.overview().start().of(finding.ruleId()).stream());
+        return (finding.ruleId().equals(UpgradeChecks.RULE) ? problems : problems.limit(1)
+            .filter(problem -> problem.fix().stream().flatMap(step -> step.commands().lines()).count() <= FIX_LINES))
+            .flatMap(problem -> problem.fix().stream()).toList();
     }
 
     /** The command that shows more about the incidents. */

@@ -26,6 +26,7 @@ import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.Timeline;
@@ -174,6 +175,16 @@ public final class AuditHtml {
             for (FindingLine finding : urgent) {
                 page.element("h4", finding.ruleId());
                 RulesReport.advice(finding.ruleId()).forEach(page::prose);
+                List<Problem.Step> fix = AnswersText.fix(answers, finding);
+                FixText.variables(fix).ifPresent(sentence -> page.element("p", sentence));
+                for (Problem.Step step : fix) {
+                    page.element("p", step.words());
+                    if (!step.commands().isEmpty()) {
+                        page.open("pre");
+                        step.commands().lines().forEach(line -> page.raw(HtmlPage.escaped(line) + "\n"));
+                        page.close("pre");
+                    }
+                }
                 page.element("pre", finding.next().line(NextCommand.COPIES));
             }
             page.element("p", AnswersText.COPIES);

@@ -38,7 +38,7 @@ final class IncidentsHtml {
             if (TimeWords.isTime(incident.from().timestamp()) && TimeWords.isTime(incident.until().timestamp())) {
                 page.open("figure").raw(new IncidentChart(incident, analysis.last()).svg()).close("figure");
             }
-            page.facts(IncidentFactSheet.of(incident, NAMED));
+            page.facts(IncidentFactSheet.of(incident, analysis.replicas(), NAMED));
             page.close("article");
         }
         overview.routine().ifPresent(routine -> page.element("p", "Routine: " + routine + "."));

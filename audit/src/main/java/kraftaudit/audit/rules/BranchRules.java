@@ -13,9 +13,9 @@ import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.start.Joint;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -89,7 +89,10 @@ final class BranchRules {
         input.clusters().forEach(c -> c.clusterIds().forEach(id -> byId.computeIfAbsent(id, i -> new ArrayList<>()).add(c)));
         byId.forEach((id, clusters) -> {
             verdict.examined();
-            if (clusters.size() > 1) {
+            List<Joint> joints = clusters.stream().flatMap(cluster -> Joint.of(input.analysis(cluster)).stream()).toList();
+            joints.forEach(joint -> verdict.broken(Where.copy(joint.copy().id().name()).atOffset(joint.offset()),
+                "cluster id " + id, "one history", joint.words()));
+            if (clusters.size() > 1 && joints.isEmpty()) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
                     + String.join(" versus ", clusters.stream().map(BranchRules::labels).toList()));

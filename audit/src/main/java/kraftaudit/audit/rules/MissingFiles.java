@@ -19,6 +19,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
+import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -29,9 +30,9 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.MissingRecords.Trace;
 import kraftaudit.replay.copy.MissingRecords.Weight;
-import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -206,13 +207,16 @@ public final class MissingFiles {
             Optional<CapturedFile> ran = other.scan().directory().files().stream()
                 .filter(file -> file.kind() == FileKind.BROKER_CHECKPOINT || file.kind() == FileKind.CLEAN_SHUTDOWN).findFirst();
             boolean elsewhere = input.cluster().copies().stream()
-                .anyMatch(copy -> copy.id().nodeId().equals(other.id().nodeId()));
+                .anyMatch(copy -> copy.id().nodeId().equals(other.id().nodeId()))
+                || input.analysis().nodes().stream().anyMatch(node -> node.disks().get(0).hasMetadataLog()
+                    && other.id().nodeId().equals(OptionalInt.of(node.id())));
             if (voter && !elsewhere && reported.add(other.id().nodeId().getAsInt())) {
                 verdict.examined();
                 verdict.broken(Where.copy(other.id().name()), "node " + other.id().nodeId().getAsInt(),
                     "a __cluster_metadata-0 in one of its log directories",
                     "is a voter, and none of its log directories here has a metadata log: it was not copied, or is lost");
-            } else if (ran.isPresent() && other.id().nodeId().isPresent() && !elsewhere
+            } else if (ran.isPresent() && input.analysis().migration().filter(Migration::isBeforeImport).isEmpty()
+                && other.id().nodeId().isPresent() && !elsewhere
                 && reported.add(other.id().nodeId().getAsInt())) {
                 verdict.examined();
                 verdict.broken(NOTE, Where.file(other.id().name(), ran.get()), "node " + other.id().nodeId().getAsInt(),

@@ -14,13 +14,15 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Unread;
+import kraftaudit.audit.start.StartRules;
 
 /** All rules, by family in the order of {@link kraftaudit.audit.Family}, then by number. */
 public final class Rules {
     /** All rules, in the order of reports. */
     public static final List<Rule> ALL = Stream.of(FileRules.ROWS, OffsetRules.ROWS, EpochRules.ROWS, VoterRules.ROWS,
         VersionRules.ROWS, LevelRules.ROWS, BrokerRules.ROWS, ClusterIdRules.ROWS, CheckpointRules.ROWS, CheckpointPairRules.ROWS,
-        IdentityRules.ROWS, NodeRules.ROWS, TransactionRules.ROWS, BranchRules.ROWS, CopyRules.ROWS, HealthRules.ROWS)
+        IdentityRules.ROWS, NodeRules.ROWS, TransactionRules.ROWS, BranchRules.ROWS, CopyRules.ROWS, HealthRules.ROWS,
+        StartRules.ROWS)
         .flatMap(List::stream)
         .toList();
 

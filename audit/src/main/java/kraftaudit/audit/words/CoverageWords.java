@@ -45,6 +45,7 @@ public final class CoverageWords {
         return switch (first.reason()) {
             case NO_LOG -> "what happened to the cluster (no copy holds a log)";
             case UNREADABLE -> "what happened to the cluster (a file could not be read again)";
+            case IN_ZOOKEEPER -> "topics, settings and ACLs (ZooKeeper still holds them)";
             case OUTSIDE_LOG -> "the part of the period that the log does not reach";
             case GAP -> offsets + " (in no copy)";
             case NO_CHECKPOINT -> "what did not change in " + offsets + " (no checkpoint shows it)";

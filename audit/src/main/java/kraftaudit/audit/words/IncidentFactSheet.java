@@ -2,6 +2,7 @@ package kraftaudit.audit.words;
 
 import java.util.ArrayList;
 import java.util.List;
+import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
@@ -13,7 +14,7 @@ public final class IncidentFactSheet {
     }
 
     /** @param most how many topics and earlier changes are named */
-    public static List<List<String>> of(Incident incident, int most) {
+    public static List<List<String>> of(Incident incident, Replicas replicas, int most) {
         List<List<String>> facts = new ArrayList<>();
         Origin from = incident.from();
         facts.add(List.of("Began", (from.checkpoint() ? "before " : "") + TimeWords.second(from.timestamp()) + ", offset "
@@ -25,6 +26,9 @@ public final class IncidentFactSheet {
         reach(facts, "Offline", incident.offline(), most);
         reach(facts, "Below min ISR", incident.belowMinIsr(), most);
         reach(facts, "Unclean leader", incident.unclean(), most);
+        if (!incident.unclean().isEmpty()) {
+            facts.add(List.of("Messages", LossWords.of(incident, replicas)));
+        }
         reach(facts, "Out of sync", incident.reach(Episode.Type.OUT_OF_SYNC), most);
         reach(facts, "Moving", incident.reach(Episode.Type.REASSIGNMENT), most);
         Reach returned = incident.reach(Episode.Type.LAST_LEADER_RETURNED);

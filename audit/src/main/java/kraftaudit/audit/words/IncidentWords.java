@@ -124,13 +124,17 @@ public final class IncidentWords {
             + " out of sync";
     }
 
-    /** Sentences for a first line: the worst of it, when, why, and whether it is over. */
-    public static String headline(Incident incident) {
+    /**
+     * Sentences for a first line: the worst of it, when, why, and whether it is over.
+     *
+     * @param loss what its unclean elections cost
+     */
+    public static String headline(Incident incident, String loss) {
         String doubt = incident.status() == Status.UNPROVEN ? ", if the last records were committed" : "";
         if (incident.type() == Incident.Type.UNCLEAN_ELECTION) {
             return sentence(unclean(incident) + " at " + TimeWords.second(incident.unclean().from().orElseThrow().timestamp())
-                + ", so messages may be lost: " + trigger(incident)) + (incident.outageLasts() ? " " + sentence(outage(incident)
-                + doubt) : "");
+                + ": " + trigger(incident)) + " " + sentence(loss)
+                + (incident.outageLasts() ? " " + sentence(outage(incident) + doubt) : "");
         }
         if (incident.offline().isEmpty() && incident.belowMinIsr().isEmpty()) {
             return sentence((incident.from().checkpoint() ? "by " : incident.lasts() && !incident.episodes().get(0).isOfBroker()

@@ -2,8 +2,10 @@
 #
 #     kraft-audit collect | ssh NODE sh -s -- LOG_DIRECTORY... >NODE.tar
 #
-# LOG_DIRECTORY is each of log.dirs and metadata.log.dir in the settings of the node, or a folder that holds them. Topic data
-# is left out. Writes nothing on the node, and needs only sh and coreutils or BusyBox: many images have no tar.
+# LOG_DIRECTORY is each of log.dirs and metadata.log.dir in the settings of the node, or a folder that holds them. Of partition
+# folders it takes a listing and two small files, and no message. Name the node's server.properties too, unless it lies in or
+# beside a log directory: only harmless keys are taken from it.
+# Writes nothing on the node, and needs only sh and coreutils or BusyBox: many images have no tar.
 # Ends with 1 if anything could not be copied. The archive then holds the rest, and says what it lacks.
 
 is_log_directory() {
@@ -130,6 +132,76 @@ copy() {
     done
 }
 
+# text NAME TEXT: a file of our own in the current log directory
+text() {
+    size=$(($(printf '%s' "$2" | wc -c)))
+    header "$(plain "${directory#/}/$1")" "$size" "$(date +%s)"
+    printf '%s' "$2"
+    pad "$size"
+}
+
+# small FOLDER NAME: on one line. Damage can put anything into a file, so a line of another form is left out.
+small() {
+    [ -f "$1/$2" ] || return 0
+    [ -r "$1/$2" ] || { echo "unread $2"; return; }
+    printf '%s ' "$2"
+    while IFS= read -r line || [ -n "$line" ]; do
+        case $line in 'version: '[0-9] | 'topic_id: '??????????????????????) ;; *[!0-9\ ]*) line=? ;; esac
+        printf '%s|' "$line"
+    done <"$1/$2"
+    echo
+}
+
+# partitions: lists the folders of the current log directory, with one process for each
+partitions() {
+    echo "kraft-audit partitions 1"
+    cd "$directory" || return
+    for each in ./* ./.[!.]*; do
+        [ -d "$each" ] || continue
+        case $each in ./__cluster_metadata-0 | ./remote-log-index-cache) continue ;; esac
+        printf 'folder '; plain "${each#./}"; echo
+        if is_closed "$each"; then echo "unread "; continue; fi
+        small "$each" partition.metadata
+        small "$each" leader-epoch-checkpoint
+        ls -lnL "$each" 2>/dev/null | while read -r mode links user group bytes rest; do
+            case ${rest##* } in 0*.log) echo "file $bytes ${rest##* }" ;; esac
+        done
+    done
+    echo end
+}
+
+# harmless: the lines of server.properties with harmless keys. An odd number of backslashes at the end continues a line.
+harmless() {
+    keys=' @KEYS@ '
+    continued=
+    tr -d '\r' | while read -r line || [ -n "$line" ]; do
+        if [ -z "$continued" ]; then
+            case $line in '' | '#'* | '!'*) continue ;; esac
+            case $keys in *" ${line%%[!a-z.]*} "*) keep=yes ;; *) keep= ;; esac
+            case ${line#"${line%%[!a-z.]*}"} in [A-Z0-9_\\-]*) keep= ;; esac
+        fi
+        [ -z "$keep" ] || printf '%s\n' "$line"
+        ends=${line##*[!\\]}
+        if [ $((${#ends} % 2)) = 1 ]; then continued=yes; else continued=; fi
+    done
+}
+
+# rest: what the broker role has in the current log directory, and the settings
+rest() {
+    if [ -f "$directory/replication-offset-checkpoint" ] || [ -f "$directory/recovery-point-offset-checkpoint" ]; then
+        text kraft-audit-partitions.txt "$(partitions)"
+    fi
+    for file in "$settings" "$directory/server.properties" "${directory%/*}/server.properties"; do
+        [ -f "$file" ] || continue
+        if [ ! -r "$file" ]; then
+            [ "$file" != "$settings" ] || failed "$file"
+        else
+            text server.properties "$(harmless <"$file")"
+        fi
+        break
+    done
+}
+
 # pack LOG_DIRECTORY: the log is read before the quorum-state beside it. In the other order, the log could hold what the node
 # acknowledged in a later epoch than quorum-state names.
 pack() {
@@ -145,11 +217,9 @@ pack() {
         case ${other##*/} in *.log* | *.index | *.timeindex | quorum-state) ;; *) copy "$other" ;; esac
     done
     copy "$log/quorum-state" "$1/meta.properties"
+    rest
     note "$(state "$1")"
-    size=$(($(printf '%s' "$notes" | wc -c)))
-    header "$(plain "${1#/}/kraft-audit-collect.txt")" "$size" "$(date +%s)"
-    printf '%s' "$notes"
-    pad "$size"
+    text kraft-audit-collect.txt "$notes"
 }
 
 # is_among FOLDER COUNT WORD...: whether it is one of the folders after the first COUNT words, by whatever name
@@ -170,8 +240,13 @@ collect() {
     done
     export LC_ALL=C
     unset CDPATH BLOCK_SIZE LS_BLOCK_SIZE
-    given=$# result=0 notes=
+    given=$# result=0 notes= settings=
     while [ "$given" -gt 0 ]; do
+        if [ -f "$1" ] && [ -z "$settings" ] && [ $# -gt 1 ]; then
+            settings=$1 given=$((given - 1))
+            shift
+            continue
+        fi
         folder=$(cd -- "$1" && pwd) || return 2
         found=
         for directory in "$folder" "$folder"/* "$folder"/*/*; do

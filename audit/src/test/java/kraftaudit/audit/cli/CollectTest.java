@@ -2,12 +2,14 @@ package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.quote.Shell;
@@ -188,5 +191,24 @@ class CollectTest {
         assertEquals(2, nothing.code());
         assertEquals("no Kafka log directory in " + empty.toRealPath() + "\n", nothing.err());
         assertEquals(0, nothing.out().length);
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void listsPartitionFoldersAndTakesNoMessageOrSecret(List<String> shell) throws Exception {
+        Path capture = Captures.folder("unclean-2-elected");
+        Path settings = Files.writeString(folder.resolve("any.conf"), "node.id=13\r\nsasl.jaas.config=x \\\n  listeners=CANARY\n"
+            + "# \\\nsuper.users = User:a;\\\n User:b\nlisteners_key=CANARY\nssl.key.password=CANARY");
+        Ended ended = collect(shell, settings.toString(), capture.resolve("node13").toString());
+        assertEquals("0", ended.err() + ended.code());
+        String packed = new String(ended.out(), StandardCharsets.ISO_8859_1);
+        assertTrue(packed.contains("node.id=13\nsuper.users = User:a;\\\nUser:b\0"));
+        assertFalse(packed.contains("CANARY") || packed.contains(Files.readString(
+            capture.resolve("node13/data/clicks-0/00000000000000000000.log"), StandardCharsets.ISO_8859_1).substring(17, 70)));
+        Ran ran = Ran.run("partitions", "--format=csv", folder.resolve("out.tar").toString(), capture.resolve("node1").toString(),
+            capture.resolve("node11").toString());
+        // Kafka cut this log, which ended at 61, at offset 8.
+        assertTrue(ran.out().contains("clicks-0,0,47,47,false,TRUNCATED,8,0,,DIVERGED,false"), ran.out());
+        assertTrue(ran.err().contains("lower bounds"));
     }
 }

@@ -47,7 +47,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class RealCluster implements AutoCloseable {
     /** The machine may be busy with other things. */
     private static final long PATIENCE_SECONDS = 150;
-    private static final List<String> TOOLS = List.of("kafka-storage", "kafka-metadata-quorum", "kafka-topics");
+    private static final List<String> TOOLS = List.of("kafka-storage", "kafka-metadata-quorum", "kafka-topics",
+        "kafka-reassign-partitions", "kafka-leader-election", "kafka-configs", "kafka-cluster", "kafka-features");
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required "
         + "username=\"admin\" password=\"campaign\" user_admin=\"campaign\";";
 
@@ -60,6 +61,7 @@ final class RealCluster implements AutoCloseable {
     private final Map<Integer, Integer> ports = new LinkedHashMap<>();
     private boolean severalDirectories;
     private boolean checkpointsOften;
+    private Map<String, String> further = Map.of();
     private boolean idempotent = true;
     private Map<String, String> security = Map.of();
 
@@ -92,6 +94,12 @@ final class RealCluster implements AutoCloseable {
     void withSeveralDirectoriesAndCheckpoints() {
         severalDirectories = true;
         checkpointsOften = true;
+    }
+
+    /** Nodes get two log directories and further settings. To be called before they are configured. */
+    void withSeveralDirectories(Map<String, String> settings) {
+        severalDirectories = true;
+        further = settings;
     }
 
     /** Every listener asks for a password. To be called before the nodes are configured. */
@@ -181,6 +189,7 @@ final class RealCluster implements AutoCloseable {
                 "listener.name.controller.plain.sasl.jaas.config", LOGIN,
                 "listener.name.plaintext.plain.sasl.jaas.config", LOGIN));
         }
+        settings.putAll(further);
         write(node, settings);
     }
 

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 final class Mutants {
     static final List<Mutant> ALL = Stream.of(FileMutants.ALL, OffsetMutants.ALL, EpochMutants.ALL, VoterMutants.ALL,
         LevelMutants.ALL,
-        CheckpointMutants.ALL, IdentityMutants.ALL, TransactionMutants.ALL, BranchMutants.ALL, HealthMutants.ALL)
+        CheckpointMutants.ALL, IdentityMutants.ALL, TransactionMutants.ALL, BranchMutants.ALL, HealthMutants.ALL,
+            StartMutants.ALL)
         .flatMap(List::stream).toList();
 
     private Mutants() {

@@ -39,7 +39,9 @@ public record Coverage(Optional<Origin> from, Optional<Origin> until, List<Hole>
         /** Topics that were deleted before the oldest checkpoint, so that their replicas and settings are unknown. */
         DELETED_TOPICS,
         /** Partitions whose health is unknown before their first record, or before their min ISR is set. */
-        EARLY_HEALTH
+        EARLY_HEALTH,
+        /** A migration has not yet imported the topics. */
+        IN_ZOOKEEPER
     }
 
     /**

@@ -1,0 +1,59 @@
+package kraftaudit.audit.answers;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.start.UpgradeChecks;
+import kraftaudit.audit.upgrades.Release;
+import kraftaudit.audit.words.MigrationWords;
+import kraftaudit.audit.words.Names;
+
+/** An answer about the nodes: their next start, the migration from ZooKeeper, or an upgrade. */
+public record NodeAnswer(String question, String answer, String reason) implements Answer {
+
+    static List<NodeAnswer> of(Analysis analysis) {
+        NextStart start = NextStart.of(analysis);
+        return Stream.of(Optional.of(start(start, analysis.replicas().areExamined())),
+            analysis.migration().map(one -> new NodeAnswer("Migration", MigrationWords.phase(one), MigrationWords.progress(one))),
+            analysis.upgrade().map(release -> upgrade(analysis, start, release))).flatMap(Optional::stream).toList();
+    }
+
+    private static NodeAnswer start(NextStart start, boolean folders) {
+        NextStart.Result worst = start.nodes().stream().map(NextStart.NodeStart::result).min(Comparator.naturalOrder())
+            .orElse(NextStart.Result.UNKNOWN);
+        List<String> reasons = new ArrayList<>();
+        if (worst != NextStart.Result.STARTS && !start.nodes().isEmpty()) {
+            reasons.add(English.and(start.nodes().stream().filter(node -> node.result() == worst).map(NextStart.NodeStart::name)
+                .toList()));
+        }
+        List<Integer> examined = start.nodes().stream().filter(node -> !node.fates().isEmpty()).map(NextStart.NodeStart::id)
+            .toList();
+        reasons.add(!folders || examined.isEmpty() ? "partition folders were not examined" : "examined "
+            + (start.nodes().stream().anyMatch(node -> node.unexamined().contains(NextStart.Unexamined.SOME_FOLDERS))
+            ? "the copied"
+                : "the") + " partition folders of " + Names.nodes("broker", examined));
+        return new NodeAnswer("Next start", switch (worst) {
+            case DO_NOT_START -> "DO NOT START";
+            case REFUSES -> "REFUSED";
+            case IMPAIRED -> "IMPAIRED";
+            case UNKNOWN -> "unknown";
+            case STARTS -> "no obstacle";
+        }, String.join("; ", reasons));
+    }
+
+    private static NodeAnswer upgrade(Analysis analysis, NextStart start, Release release) {
+        long obstacles = start.of(UpgradeChecks.RULE).stream().filter(one -> one.effect() != Problem.Effect.NOTE).count();
+        boolean known = analysis.last().offset() >= 0 && !analysis.end().orElseThrow().isPartial();
+        return new NodeAnswer("Upgrade to " + release, obstacles > 0 ? "BLOCKED" : known ? "no obstacle" : "unknown",
+            (obstacles > 0 ? English.count(obstacles, "obstacle") + ", see N11" : !known ? "these copies do not show all metadata"
+                : "in metadata.version, registrations, migration and configs")
+            + (analysis.settings().isEmpty() ? "; no server.properties was examined" : "")
+            + (Release.NEWEST.isAtLeast(release) ? "" : "; configs were checked against " + Release.NEWEST));
+    }
+}

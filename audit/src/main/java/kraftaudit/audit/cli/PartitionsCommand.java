@@ -1,0 +1,82 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.changes.NothingFits;
+import kraftaudit.audit.changes.Wanted;
+import kraftaudit.audit.partitions.ChosenPartitions;
+import kraftaudit.audit.partitions.PartitionsDocument;
+import kraftaudit.audit.partitions.PartitionsText;
+import kraftaudit.audit.report.Json;
+import kraftaudit.audit.report.Page;
+import kraftaudit.replay.CaptureHistory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What the brokers hold, and what their next start does to it. */
+@Command(addMethodSubcommands = false, name = "partitions",
+    header = "what each broker holds, which replica is best, what a start would discard",
+    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit partitions [options] PATH...",
+    description = {"", "Holds the partition folders against the metadata. Says whether each node starts, what happens to",
+        "each replica, how many committed messages are lost, and how to fix it. It reads no message.",
+        "A PATH may also be a node's server.properties.", ""},
+    footer = {"", "Examples:", "  kraft-audit partitions /captures/incident-42",
+        "  kraft-audit partitions --details --topic orders node1 node2 node3",
+        "  kraft-audit partitions --format csv node1 > partitions.csv"})
+final class PartitionsCommand extends CaptureCommand {
+    @Mixin
+    private FormatOption format;
+
+    @Option(names = {"--name", "--topic"}, paramLabel = "GLOB",
+        description = "only this topic or partition; the name can have * and ? in it")
+    private Optional<String> name = Optional.empty();
+
+    @Option(names = "--broker", paramLabel = "ID", converter = InputOptions.NodeIdConverter.class,
+        description = "only partitions of which this broker has a replica or a folder")
+    private Optional<Integer> broker = Optional.empty();
+
+    @Option(names = "--details", description = "text: every partition, not only those in trouble")
+    private boolean details;
+
+    @Override
+    public List<String> columns() {
+        return PartitionsDocument.HEADER;
+    }
+
+    @Override
+    public Map<String, Class<?>> documents() {
+        return Map.of("partitions", PartitionsDocument.class);
+    }
+
+    @Override
+    int answer(CaptureInput capture) throws IOException {
+        Wanted wanted = new Wanted(Set.of(), name, broker.map(OptionalInt::of).orElse(OptionalInt.empty()), Optional.empty());
+        List<ChosenPartitions> clusters = new ArrayList<>();
+        Page page = new Page(output().style());
+        for (CaptureHistory cluster : capture.clusters()) {
+            ChosenPartitions chosen = ChosenPartitions.of(capture.analysis(cluster).orThrow(), wanted);
+            if (format.format() == FormatOption.Format.TEXT) {
+                PartitionsText.write(clusters.isEmpty() ? page : page.blank(), chosen, details);
+            } else {
+                tellOfMissing(chosen.limits());
+            }
+            clusters.add(chosen);
+        }
+        print(switch (format.format()) {
+            case TEXT -> page.toString();
+            case CSV -> PartitionsDocument.of(clusters).csv(output().csvRaw());
+            case JSON -> Json.write(PartitionsDocument.of(clusters));
+        });
+        if (clusters.stream().allMatch(chosen -> chosen.partitions().isEmpty())) {
+            tellOfMissing(NothingFits.inCapture(capture, wanted));
+        }
+        return ExitCode.NOTHING;
+    }
+}

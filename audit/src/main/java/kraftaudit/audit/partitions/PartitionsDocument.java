@@ -1,0 +1,104 @@
+package kraftaudit.audit.partitions;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Fate;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.report.Cells;
+import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Times;
+import kraftaudit.audit.start.LeaderAdvice;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.start.Problem;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.MessageCount;
+import kraftaudit.reader.node.PartitionFolder;
+
+/** The JSON of {@code partitions}, and its rows as CSV. */
+public record PartitionsDocument(int schemaVersion, List<ClusterPartitions> clusters) {
+    public static final List<String> HEADER = List.of("cluster_id", "partition", "broker", "copy", "folder", "last_epoch",
+        "log_end", "high_watermark", "best", "at_next_start", "discard_from", "lost_at_least", "lost_at_most", "why", "exact",
+        "lost_from", "lost_until", "log_directory");
+
+    /** @param offline the steps that give offline partitions a leader */
+    public record ClusterPartitions(String clusterId, List<NodeEntry> nodes, List<ProblemEntry> problems,
+        List<Problem.Step> offline, List<ReplicaEntry> replicas, List<String> limits) {
+    }
+
+    /** What the next start of a node leads to. */
+    public record NodeEntry(OptionalInt node, NextStart.Result atNextStart, List<NextStart.Unexamined> notExamined) {
+    }
+
+    /** A problem with its fix. */
+    public record ProblemEntry(String rule, Problem.Effect effect, OptionalInt node, String message, List<Problem.Step> fix) {
+    }
+
+    /**
+     * A folder, or an assigned replica without one.
+     *
+     * @param exact false if the last epoch and the end are lower bounds
+     */
+    public record ReplicaEntry(String partition, OptionalInt broker, Optional<String> copy, Optional<String> folder,
+        OptionalInt lastEpoch, OptionalLong logEnd, OptionalLong highWatermark, boolean best, Fate atNextStart,
+        OptionalLong discardFrom, OptionalLong lostAtLeast, OptionalLong lostAtMost, Why why, boolean exact,
+        Optional<String> lostFrom, Optional<String> lostUntil, Optional<String> logDirectory) {
+    }
+
+    public static PartitionsDocument of(List<ChosenPartitions> clusters) {
+        return new PartitionsDocument(Documents.SCHEMA_VERSION, clusters.stream().map(PartitionsDocument::cluster).toList());
+    }
+
+    private static ClusterPartitions cluster(ChosenPartitions chosen) {
+        Analysis analysis = chosen.analysis();
+        NextStart start = NextStart.of(analysis);
+        Map<Integer, String> copies = new HashMap<>();
+        analysis.nodes().forEach(node -> copies.put(node.id(), BrokerCopy.history(node, analysis.cluster())
+            .map(copy -> copy.id().name()).orElse(node.id() < 0 ? null : "node" + node.id())));
+        List<ReplicaEntry> rows = new ArrayList<>();
+        for (Outlook outlook : chosen.partitions()) {
+            Replica best = outlook.best().orElse(null);
+            outlook.replicas().forEach(one -> rows.add(entry(one, Optional.ofNullable(copies.get(one.broker())), one == best)));
+        }
+        return new ClusterPartitions(String.join(";", analysis.cluster().clusterIds()), start.nodes().stream()
+            .map(node -> new NodeEntry(known(node.id()), node.result(), List.copyOf(node.unexamined()))).toList(),
+            start.problems().stream().map(one -> new ProblemEntry(one.rule(), one.effect(), known(one.node()), start.words(one),
+                one.fix())).toList(), LeaderAdvice.of(analysis, chosen.partitions()), rows, chosen.limits());
+    }
+
+    private static OptionalInt known(int number) {
+        return number < 0 ? OptionalInt.empty() : OptionalInt.of(number);
+    }
+
+    private static ReplicaEntry entry(Replica replica, Optional<String> copy, boolean best) {
+        Optional<MessageCount> lost = replica.discard().map(Replica.Discard::messages);
+        OptionalLong none = OptionalLong.empty();
+        boolean read = replica.folder().isPresent() && replica.why() != Why.UNREAD;
+        return new ReplicaEntry(replica.partition(), known(replica.broker()), copy,
+            Optional.of(replica.folderName()).filter(name -> !name.isEmpty()), known(replica.log().lastEpoch()),
+            read ? OptionalLong.of(replica.log().end()) : none, replica.folder().map(PartitionFolder::highWatermark).orElse(none),
+            best, replica.why().fate(), replica.discard().map(one -> OptionalLong.of(one.from())).orElse(none),
+            lost.map(one -> OptionalLong.of(one.committed())).orElse(none), lost.map(MessageCount::all).orElse(none),
+            replica.why(), read && replica.log().exact(), lost.flatMap(one -> Times.iso(one.firstTime())),
+            lost.flatMap(one -> Times.iso(one.lastTime())), replica.disk().map(Disk::label));
+    }
+
+    /** @param raw whether text that looks like a formula stays as it is */
+    public String csv(boolean raw) {
+        Cells cells = new Cells(raw, HEADER);
+        clusters.forEach(cluster -> cluster.replicas().forEach(row -> cells.text(cluster.clusterId()).text(row.partition())
+            .number(row.broker()).text(row.copy()).text(row.folder()).number(row.lastEpoch()).number(row.logEnd())
+            .number(row.highWatermark()).text(Boolean.toString(row.best())).text(row.atNextStart().name())
+            .number(row.discardFrom()).number(row.lostAtLeast()).number(row.lostAtMost()).text(row.why().name())
+            .text(Boolean.toString(row.exact())).text(row.lostFrom()).text(row.lostUntil()).text(row.logDirectory()).end()));
+        return cells.toString();
+    }
+}

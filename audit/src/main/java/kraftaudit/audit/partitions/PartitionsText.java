@@ -1,0 +1,169 @@
+package kraftaudit.audit.partitions;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.MessageLoss;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.report.FixText;
+import kraftaudit.audit.report.Page;
+import kraftaudit.audit.report.Words;
+import kraftaudit.audit.start.LeaderAdvice;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.LossWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Entity;
+
+/** The nodes, the partitions in trouble, and what to do, for people. */
+public final class PartitionsText {
+    private static final int SHOWN = 30;
+
+    private final Page page;
+    private final Analysis analysis;
+    private final Map<Entity, List<Episode>> elections;
+
+    private PartitionsText(Page page, Analysis analysis) {
+        this.page = page;
+        this.analysis = analysis;
+        elections = Episode.only(Episode.Type.UNCLEAN_ELECTION, analysis.health().episodes()).stream()
+            .collect(Collectors.groupingBy(election -> election.partition().orElseThrow()));
+    }
+
+    /** @param details whether to list every partition */
+    public static void write(Page page, ChosenPartitions chosen, boolean details) {
+        new PartitionsText(page, chosen.analysis()).write(chosen, details);
+    }
+
+    private void write(ChosenPartitions chosen, boolean details) {
+        NextStart start = NextStart.of(analysis);
+        Set<Entity> shutDown = analysis.incidents().stream().filter(Incident::planned)
+            .flatMap(routine -> routine.of(Episode.Type.OFFLINE).stream()).filter(Episode::lasts)
+            .flatMap(episode -> episode.partition().stream()).collect(Collectors.toSet());
+        List<Outlook> troubled = chosen.partitions().stream().filter(one -> !elections(one).isEmpty()
+                || one.isOffline() && !shutDown.contains(one.partition().orElseThrow())
+                || one.replicas().stream().anyMatch(PartitionsText::isOdd))
+            .sorted(Comparator.comparing((Outlook one) -> one.replicas().stream().allMatch(row -> row.discard().isEmpty()))
+                .thenComparing(one -> !one.isOffline())).toList();
+        start.problems().stream().findFirst().filter(problem -> problem.effect() != Problem.Effect.NOTE)
+            .ifPresent(problem -> page.line(0, 2, IncidentWords.sentence(start.words(problem))).blank());
+        page.line(0, 2, Words.cluster(analysis.cluster()) + ": " + Names.count(chosen.partitions().size(), "partition") + ", "
+            + (troubled.isEmpty() ? "no trouble was found." : Names.number(troubled.size()) + " in trouble."));
+        chosen.limits().forEach(sentence -> page.line(0, 2, sentence));
+        page.heading("At the next start");
+        start.nodes().forEach(node -> page.line(2, 4, node(node)));
+        (details ? chosen.partitions().stream() : troubled.stream().limit(SHOWN)).forEach(this::partition);
+        if (!details && troubled.size() > SHOWN) {
+            page.blank().line(0, 2, Names.number(troubled.size() - SHOWN) + " more are in trouble. --details lists all.");
+        }
+        FixText.write(page, start, LeaderAdvice.of(analysis, details ? chosen.partitions() : troubled));
+    }
+
+    private static boolean isOdd(Replica replica) {
+        return switch (replica.why()) {
+            case IN_USE, MATCHES_LEADER, MOVING, NOT_COPIED, CHANGING, NO_METADATA, NOT_COMPARED -> false;
+            case MARKED_DELETED -> replica.discard().isPresent();
+            default -> true;
+        };
+    }
+
+    private List<Episode> elections(Outlook outlook) {
+        return outlook.partition().map(elections::get).orElse(List.of());
+    }
+
+    private static String node(NextStart.NodeStart node) {
+        List<String> fates = node.fates().entrySet().stream()
+            .map(fate -> Names.number(fate.getValue()) + " " + fate.getKey().name().toLowerCase(Locale.ROOT)).toList();
+        List<String> left = node.unexamined().stream().map(part -> switch (part) {
+            case FOLDERS -> "partition folders";
+            case SOME_FOLDERS -> "any folders or log directories that were not copied";
+            case SEGMENTS -> "segments";
+            case SETTINGS -> "server.properties";
+            case CHANGES_UNDER_WAY -> "changes under way, as it seems to have been running";
+            case METADATA -> "its metadata, which is missing, damaged or disputed (see audit)";
+        }).toList();
+        return node.name() + switch (node.result()) {
+            case DO_NOT_START -> ": DO NOT START";
+            case REFUSES -> " REFUSES to start";
+            case IMPAIRED -> " starts, but DOES NOT WORK fully";
+            case UNKNOWN -> ": unknown";
+            case STARTS -> " starts";
+        } + (fates.isEmpty() ? "" : ". Replicas: " + English.list(fates))
+            + (left.isEmpty() ? "" : ". Not examined: " + String.join("; ", left));
+    }
+
+    private void partition(Outlook outlook) {
+        Optional<Replica> best = outlook.best();
+        boolean all = outlook.replicas().stream().noneMatch(one -> one.why() == Why.NOT_COPIED);
+        page.blank().line(0, 2, outlook.name() + ": " + outlook.partition().map(Entity::partitionState).map(state ->
+            (outlook.isOffline() ? "OFFLINE" : "leader " + (state.leader() < 0 ? "unknown" : state.leader()))
+                + best.map(one -> ", best " + (all ? "" : "copied ") + "replica on broker " + one.broker()).orElse(""))
+            .orElse("not in the metadata"));
+        for (Episode election : elections(outlook)) {
+            MessageLoss loss = analysis.replicas().loss(election);
+            page.line(2, 4, "Unclean election of broker " + election.node() + " at "
+                + TimeWords.second(election.from().timestamp())
+                + ": " + LossWords.of(List.of(loss)) + "." + (loss.atMost().isEmpty() && loss.holder().isEmpty()
+                    && loss.epochStart().isPresent() ? " Any loss began at offset " + loss.epochStart().getAsLong()
+                    + " or before."
+                    : ""));
+        }
+        Stream.concat(outlook.replicas().stream(), outlook.earlier().stream())
+            .filter(replica -> analysis.replicas().areExamined()).forEach(this::replica);
+    }
+
+    private void replica(Replica replica) {
+        PartitionFolder.Extent log = replica.log();
+        String holds = replica.folder().filter(folder -> replica.why() != Why.UNREAD).map(folder -> ": "
+            + (log.lastEpoch() < 0 ? "" : "epoch " + log.lastEpoch() + ", ") + "end " + (log.exact() ? "" : "at least ")
+            + log.end()
+            + (folder.highWatermark().isEmpty() ? "" : ", high watermark " + folder.highWatermark().getAsLong())).orElse("");
+        String fate = replica.why().fate().name();
+        page.line(2, 6, "broker " + (replica.broker() < 0 ? "?" : replica.broker()) + "  " + fate + " ".repeat(11 - fate.length())
+            + Stream.of(replica.place() + holds, why(replica.why())).filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; ")));
+        replica.discard().ifPresent(discard -> page.line(6, 6, (replica.why() == Why.DIVERGED || replica.why() == Why.EXPIRES
+            ? "discards " : "the leader lacks its ") + LossWords.of(discard)));
+    }
+
+    private static String why(Why why) {
+        return switch (why) {
+            case IN_USE, MATCHES_LEADER, DIVERGED, ALREADY_STRAY, MARKED_DELETED -> "";
+            case MOVING -> "being moved here from another log directory";
+            case LEADS_SHORT -> "it will lead, and lacks committed offsets";
+            case DAMAGED_END -> "its last segment is damaged";
+            case NO_TOPIC_ID -> "no partition.metadata";
+            case TOPIC_DELETED -> "its topic was deleted";
+            case UNKNOWN_TOPIC -> "no topic has its id";
+            case UNKNOWN_PARTITION -> "the topic has no such partition";
+            case NOT_ASSIGNED -> "the broker is not among the replicas";
+            case EXPIRES -> "its time index makes retention take the last segment for old";
+            case FOLLOWS_WITHOUT_FOLDER -> "a new log is filled from the leader";
+            case LEADS_WITHOUT_FOLDER -> "it will lead with a new, empty log";
+            case WRONG_NAME -> "named after another topic";
+            case TWICE -> "also in another log directory";
+            case BAD_NAME -> "not the name of a partition";
+            case MALFORMED_FILE -> "Kafka cannot parse one of its small files";
+            case ORDER_DECIDES -> "it lacks committed offsets, and can be elected";
+            case NOT_COPIED -> "not copied";
+            case UNREAD -> "its files could not be read";
+            case CHANGING -> "the node was running, or has run since";
+            case NO_METADATA -> "the metadata here does not decide it";
+            case NOT_COMPARED -> "these files do not show where it parts from the leader";
+        };
+    }
+}

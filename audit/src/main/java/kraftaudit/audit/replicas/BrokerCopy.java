@@ -1,0 +1,79 @@
+package kraftaudit.audit.replicas;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.state.Brokers;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
+
+/**
+ * A node's copy, held against its registration.
+ *
+ * @param metadataEnd the end of its own metadata log; 0 without one
+ * @param changing    whether it may have been running when it was copied, or has run since
+ * @param whole       whether all its log directories are here
+ * @param blank       whether its disks were replaced by newly formatted ones
+ */
+public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadataEnd, boolean changing, boolean whole,
+    boolean blank) {
+    /** A broker that is killed is fenced within its session timeout. */
+    private static final long FENCED_WITHIN_MS = 60_000;
+
+    static BrokerCopy of(NodeCopy node, CaptureHistory cluster, Optional<ClusterState> state) {
+        int id = node.id();
+        Optional<Entity> registration = state.flatMap(end -> end.entities(Kind.BROKER).filter(one -> one.nodeId() == id)
+            .findFirst());
+        Broker broker = registration.map(one -> Broker.of(state.get(), one))
+            .orElse(new Broker(id, Broker.Phase.UNREGISTERED, List.of()));
+        Optional<HeldOffsets> log = history(node, cluster).map(CopyHistory::held).filter(held -> !held.isEmpty());
+        List<String> ids = node.disks().stream().flatMap(disk -> disk.id().stream()).map(DirectoryId::toString).toList();
+        int expected = node.configured().isEmpty() ? broker.directories().size() : node.configured().size();
+        boolean whole = expected > 0 && (node.configured().isEmpty() ? ids.containsAll(broker.directories())
+            : node.disks().size() >= expected);
+        boolean blank = !broker.directories().isEmpty() && ids.size() >= expected && log.isEmpty()
+            && node.disks().stream().noneMatch(Disk::servedBroker) && Collections.disjoint(ids, broker.directories());
+        List<CopyNotes.Kafka> seen = node.disks().stream().flatMap(disk -> disk.notes().stream()).map(CopyNotes::kafka).toList();
+        boolean stopped = cluster.options().stopped() || seen.contains(CopyNotes.Kafka.STOPPED) || blank
+            || node.disks().stream().anyMatch(Disk::stoppedInOrder);
+        boolean down = broker.phase() == Broker.Phase.FENCED || broker.phase() == Broker.Phase.SHUT_DOWN;
+        boolean outdated = log.isPresent() && registration.isPresent() && ranOn(node, log.get(), registration.get(), stopped);
+        return new BrokerCopy(node, id, broker.phase(), log.map(HeldOffsets::endOffset).orElse(0L),
+            seen.contains(CopyNotes.Kafka.RUNNING) || outdated || !stopped && !down, whole || blank, blank);
+    }
+
+    /** The node's own metadata log. */
+    public static Optional<CopyHistory> history(NodeCopy node, CaptureHistory cluster) {
+        return node.disks().get(0).scan().flatMap(scan -> cluster.copies().stream().filter(copy -> copy.scan() == scan)
+            .findFirst());
+    }
+
+    /** Whether the metadata shows the broker alive after the end of its copy. */
+    private static boolean ranOn(NodeCopy node, HeldOffsets log, Entity broker, boolean stopped) {
+        if (broker.value("brokerEpoch") instanceof Value.Number epoch && epoch.number() >= log.endOffset()) {
+            return true;
+        }
+        Predicate<Origin> later = at -> !at.checkpoint() && at.offset() >= log.endOffset();
+        return !stopped && (broker.origin(Brokers.IN_CONTROLLED_SHUTDOWN).filter(later).isPresent()
+            || broker.origin(Brokers.FENCED).filter(later).filter(at -> at.epoch() == log.lastEpoch().orElse(-1)
+                && at.timestamp() - node.lastTime() > FENCED_WITHIN_MS).isPresent());
+    }
+
+    /** The highest offset that its checkpoints note for a partition, whether or not the folder is there. */
+    public long notedEnd(String partition) {
+        return node.disks().stream().mapToLong(disk -> disk.contents().offsets().highWatermark(partition).orElse(0)).max()
+            .orElse(0);
+    }
+}

@@ -1,0 +1,62 @@
+package kraftaudit.audit.replicas;
+
+import java.util.Optional;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.FolderName;
+import kraftaudit.reader.node.MessageCount;
+import kraftaudit.reader.node.PartitionFolder;
+
+/**
+ * One folder of a partition, or an assigned replica without one.
+ *
+ * @param partition such as {@code orders-3}
+ * @param discard   what it holds and the leader lacks
+ */
+public record Replica(String partition, int broker, Optional<Disk> disk, Optional<PartitionFolder> folder, Why why,
+    Optional<Discard> discard) {
+
+    /** The offsets from a fork to the end of a folder. */
+    public record Discard(long from, long end, long highWatermark, MessageCount messages) {
+        /** Whether something committed is among them. Without batch headers, committed offsets have to do. */
+        public boolean losesCommitted() {
+            return messages.committed() > 0 || messages.all().isEmpty() && highWatermark > from;
+        }
+    }
+
+    Replica because(Why other) {
+        return new Replica(partition, broker, disk, folder, other, discard);
+    }
+
+    /** With everything from an offset on counted as discarded. */
+    Replica cutAt(long fork) {
+        long from = Math.max(fork, log().start());
+        return from >= log().end() ? this : new Replica(partition, broker, disk, folder, why,
+            Optional.of(new Discard(from, log().end(), committedEnd(), MessageCount.of(folder.get(), from, committedEnd()))));
+    }
+
+    /** An empty log if there is no folder. */
+    public PartitionFolder.Extent log() {
+        return folder.map(PartitionFolder::log).orElse(new PartitionFolder.Extent(0, 0, true, -1));
+    }
+
+    /** Below this offset, what it holds was committed. */
+    public long committedEnd() {
+        return folder.isEmpty() ? 0 : Math.min(log().end(), folder.get().highWatermark().orElse(0));
+    }
+
+    /** Whether the broker takes this folder for the partition, once it starts. */
+    public boolean isServed() {
+        return folder.isPresent() && folder.get().name().mark() == FolderName.Mark.NONE && why.fate() != Fate.STRAY
+            && why != Why.WRONG_NAME;
+    }
+
+    /** The last part of the folder's name. */
+    public String folderName() {
+        return folder.map(found -> found.file().ownName()).orElse(why == Why.BAD_NAME ? partition : "");
+    }
+
+    /** The folder's name in the capture. */
+    public String place() {
+        return disk.map(found -> found.label() + "/").orElse("") + folderName();
+    }
+}

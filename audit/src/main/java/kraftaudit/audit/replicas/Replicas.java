@@ -1,0 +1,148 @@
+package kraftaudit.audit.replicas;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Value;
+
+/** The partition folders of one cluster, held against its metadata. They are read at the first question. Thread-safe. */
+public final class Replicas {
+    private final List<BrokerCopy> nodes;
+    private final List<NodeCopy> older;
+    private final Optional<ClusterState> state;
+    private final List<Change> changes;
+    private final Elections elections;
+    private final Map<Integer, FolderSorting> brokers = new HashMap<>();
+    /** By the partition, or by name and topic id if the metadata has none. */
+    private Map<Object, Outlook> outlooks;
+    private Metadata metadata;
+
+    /** @param state empty if the cluster's topics are unknown */
+    public Replicas(CaptureHistory cluster, CapturedNodes captured, Optional<ClusterState> state, List<Change> changes,
+        Elections elections) {
+        List<NodeCopy> newest = captured.newest(cluster);
+        nodes = newest.stream().map(node -> BrokerCopy.of(node, cluster, state)).toList();
+        older = captured.all(cluster).stream().filter(node -> newest.stream().noneMatch(one -> one == node)).toList();
+        this.state = state;
+        this.changes = changes;
+        this.elections = elections;
+    }
+
+    /** The newest copy of each node. */
+    public List<BrokerCopy> nodes() {
+        return nodes;
+    }
+
+    public Optional<BrokerCopy> node(int id) {
+        return nodes.stream().filter(node -> node.id() == id).findFirst();
+    }
+
+    /** Whether any partition folder is in the capture. */
+    public boolean areExamined() {
+        return nodes.stream().anyMatch(node -> node.node().hasFolders());
+    }
+
+    public Elections elections() {
+        return elections;
+    }
+
+    /** Every partition of the metadata by name, then the folders that belong to none. */
+    public Collection<Outlook> outlooks() {
+        return read().values();
+    }
+
+    /** Whether the log or the state has ever had a topic. */
+    public boolean hasHeardOf(DirectoryId topic) {
+        read();
+        return metadata.hasHeardOf(topic);
+    }
+
+    /** Whether most folders of a broker's log directory seem to have been left out of its copy. */
+    public boolean isExcerpt(int broker) {
+        read();
+        return brokers.containsKey(broker) && brokers.get(broker).isExcerpt();
+    }
+
+    /** What an unclean election cost. */
+    public MessageLoss loss(Episode election) {
+        Entity partition = election.partition().orElseThrow();
+        return elections.of(partition).stream().filter(one -> one.at().offset() >= election.from().offset()).findFirst()
+            .filter(one -> read().containsKey(partition))
+            .map(one -> MessageLoss.of(read().get(partition), elections, one, node(one.former()))).orElse(MessageLoss.NOT_COPIED);
+    }
+
+    private synchronized Map<Object, Outlook> read() {
+        if (outlooks == null) {
+            metadata = new Metadata(state, changes);
+            Map<Object, List<Replica>> found = new LinkedHashMap<>();
+            state.ifPresent(end -> end.entities(Kind.PARTITION).forEach(partition -> found.put(partition, new ArrayList<>())));
+            nodes.stream().filter(node -> node.node().hasFolders() || node.blank() && areExamined())
+                .forEach(node -> load(node, found));
+            Map<Object, List<Replica>> earlier = new HashMap<>();
+            older.forEach(node -> node.disks().forEach(disk -> disk.contents().folders()
+                .forEach(folder -> add(earlier, node.id(), disk, folder, Why.CHANGING))));
+            Map<Object, Outlook> all = new LinkedHashMap<>();
+            found.forEach((key, replicas) -> all.put(key, key instanceof Entity partition
+                ? meet(partition, replicas, earlier.getOrDefault(key, List.of()))
+                : new Outlook(replicas.get(0).partition(), Optional.empty(), replicas, List.of())));
+            outlooks = Collections.unmodifiableMap(all);
+        }
+        return outlooks;
+    }
+
+    private void load(BrokerCopy node, Map<Object, List<Replica>> found) {
+        FolderSorting sorting = new FolderSorting(node, metadata);
+        brokers.put(node.id(), sorting);
+        for (Disk disk : node.node().disks()) {
+            for (PartitionFolder folder : disk.contents().folders()) {
+                add(found, node.id(), disk, folder, node.id() < 0 ? Why.NO_METADATA : sorting.of(disk, folder));
+            }
+            disk.contents().misnamed().forEach(name -> found.computeIfAbsent(name, key -> new ArrayList<>())
+                .add(new Replica(name, node.id(), Optional.of(disk), Optional.empty(), Why.BAD_NAME, Optional.empty())));
+        }
+    }
+
+    private void add(Map<Object, List<Replica>> found, int broker, Disk disk, PartitionFolder folder, Why why) {
+        Optional<Entity> partition = metadata.meant(folder);
+        String name = partition.filter(Entity::isNamed).map(Entity::name).orElseGet(folder.name()::partition);
+        found.computeIfAbsent(partition.isPresent() ? partition.get() : List.of(name, folder.topicId()), key -> new ArrayList<>())
+            .add(new Replica(name, broker, Optional.of(disk), Optional.of(folder), why, Optional.empty()));
+    }
+
+    private Outlook meet(Entity partition, List<Replica> replicas, List<Replica> earlier) {
+        String name = partition.name();
+        Value.Ids assigned = partition.partitionState().replicas();
+        for (int i = 0; i < assigned.count(); i++) {
+            int broker = assigned.get(i);
+            boolean any = false;
+            boolean served = false;
+            for (Replica replica : replicas) {
+                any |= replica.broker() == broker;
+                served |= replica.broker() == broker && (replica.isServed() || replica.why() == Why.MOVING);
+            }
+            if (!served) {
+                replicas.add(new Replica(name, broker, Optional.empty(), Optional.empty(), brokers.containsKey(broker)
+                    ? brokers.get(broker).withoutFolder(partition, any) : Why.NOT_COPIED, Optional.empty()));
+            }
+        }
+        replicas.sort(Comparator.comparingInt(Replica::broker));
+        Outlook loaded = new Outlook(name, Optional.of(partition), replicas, List.of());
+        return brokers.isEmpty() ? loaded : new Replication(loaded, brokers, metadata, elections).outlook(earlier);
+    }
+}

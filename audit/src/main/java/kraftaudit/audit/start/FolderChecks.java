@@ -1,0 +1,112 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.OffsetCheckpoints;
+import kraftaudit.reader.node.PartitionFolder.Flaw;
+
+/** N04 and N08: folders and files that a broker cannot load. */
+final class FolderChecks {
+    private final BrokerRows rows;
+    private final BrokerCopy node;
+    private final List<Problem> found = new ArrayList<>();
+
+    private FolderChecks(BrokerRows rows) {
+        this.rows = rows;
+        node = rows.node();
+    }
+
+    static List<Problem> of(BrokerRows rows) {
+        FolderChecks checks = new FolderChecks(rows);
+        checks.names();
+        rows.node().node().disks().forEach(checks::smallFiles);
+        checks.damage();
+        return checks.found;
+    }
+
+    private void names() {
+        List<Replica> misnamed = rows.with(Why.BAD_NAME);
+        if (!misnamed.isEmpty()) {
+            found.add(Problem.of("N04", Effect.REFUSES, node, Problem.some(misnamed.stream().map(Replica::place))
+                + Names.verb(misnamed.size(), "is", "are") + " not named like a partition", DiskCommands.forEach(node, misnamed,
+                    "Move other folders out of the log directory", (commands, one) -> commands.moveOut(one.folderName()))));
+        }
+        List<Replica> worse = rows.where(one -> one.why() == Why.TWICE && one != rows.outlook(one)
+            .best(other -> other.broker() == one.broker() && other.why() == Why.TWICE).orElseThrow());
+        if (!worse.isEmpty()) {
+            found.add(Problem.of("N04", Effect.REFUSES, node, "two of its log directories hold " + BrokerRows.names(worse),
+                DiskCommands.forEach(node, worse, "Keep the folder with the later end, and move the other away",
+                    (commands, one) -> commands.moveOut(one.folderName()))));
+        }
+    }
+
+    /** Kafka takes a file that it cannot parse for a failed disk. */
+    private void smallFiles(Disk disk) {
+        DiskCommands commands = new DiskCommands(node, disk);
+        List<String> files = new ArrayList<>();
+        disk.contents().offsets().files().forEach((name, file) -> {
+            if (file.notRead()) {
+                unread(file.file().name());
+            } else if (file.value().isEmpty() && name.equals(OffsetCheckpoints.OF_CLEANER)) {
+                found.add(Problem.of("N08", Effect.AT_RISK, node, "Kafka cannot parse " + file.file().name() + ", and gives up "
+                    + "the directory when the cleaner runs", new DiskCommands(node, disk).moveOut(name).step("Move it away")));
+            } else if (file.value().isEmpty()) {
+                files.add(name);
+                commands.moveOut(name);
+            }
+        });
+        disk.contents().badListing().ifPresent(listing -> unread(listing.name()));
+        for (Replica replica : rows.where(one -> one.why() == Why.MALFORMED_FILE && one.disk().orElseThrow() == disk)) {
+            replica.folder().orElseThrow().flaws().stream().filter(flaw -> flaw.type() == Flaw.Type.MALFORMED).forEach(flaw -> {
+                files.add(replica.folderName() + "/" + flaw.file());
+                commands.moveOut(replica.folderName() + "/" + flaw.file());
+                if (flaw.file().equals(BrokerRows.TOPIC_ID)) {
+                    rows.writeTopicId(commands, replica);
+                } else {
+                    // Without its indexes, Kafka reads a log again and rebuilds the leader epochs.
+                    commands.moveIndexesOut(replica.folderName());
+                }
+            });
+        }
+        if (!files.isEmpty()) {
+            boolean vital = disk.hasMetadataLog() || node.whole() && node.node().disks().stream().filter(Disk::servedBroker)
+                .count() == 1;
+            found.add(Problem.of("N04", vital ? Effect.REFUSES : Effect.BROKEN, node, "Kafka cannot parse "
+                + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline",
+                commands.step("Move the damaged files away, so that they are written again")));
+        }
+    }
+
+    private void unread(String name) {
+        found.add(Problem.of("N08", Effect.AT_RISK, node, name + " could not be read",
+            Step.say("Copy it again, with the rights of Kafka's user and with links followed.")));
+    }
+
+    private void damage() {
+        List<String> unread = new ArrayList<>();
+        for (Replica replica : rows.where(one -> one.folder().filter(folder -> !folder.flaws().isEmpty()).isPresent())) {
+            for (Flaw flaw : replica.folder().orElseThrow().flaws()) {
+                String file = replica.place() + "/" + flaw.file();
+                if (flaw.type() == Flaw.Type.UNREAD) {
+                    unread.add(file);
+                } else if (flaw.type() == Flaw.Type.TORN || flaw.type() == Flaw.Type.BAD_HEADER) {
+                    found.add(Problem.of("N08", replica.isServed() ? Effect.AT_RISK : Effect.NOTE, node, file
+                        + (flaw.type() == Flaw.Type.TORN ? " is cut short" : " has an impossible batch header") + " at position "
+                        + flaw.position(), new DiskCommands(node, replica.disk().orElseThrow()).copyOut(replica.folderName())
+                            .moveIndexesOut(replica.folderName()).step("If the node has the damage too, let another replica lead "
+                                + "if there is one. Then keep a copy, and make Kafka cut the log at the damage")));
+                }
+            }
+        }
+        if (!unread.isEmpty()) {
+            unread(Problem.some(unread.stream()));
+        }
+    }
+}

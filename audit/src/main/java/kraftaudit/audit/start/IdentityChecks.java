@@ -1,0 +1,159 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.state.Kind;
+
+/** N01: Kafka compares the meta.properties of all log directories with each other, with its settings and with the quorum. */
+final class IdentityChecks {
+    private static final String FILE = "meta.properties";
+
+    private final Analysis analysis;
+    private final BrokerCopy node;
+    private final List<Disk> disks;
+    private final List<Problem> found = new ArrayList<>();
+
+    private IdentityChecks(Analysis analysis, BrokerCopy node) {
+        this.analysis = analysis;
+        this.node = node;
+        disks = node.node().disks();
+    }
+
+    static List<Problem> of(Analysis analysis, BrokerCopy node) {
+        IdentityChecks checks = new IdentityChecks(analysis, node);
+        // Nothing but a copy of a metadata log is a matter for the rules about identity files.
+        if (node.node().hasFolders() || node.node().settings().isPresent() || checks.disks.size() > 1) {
+            checks.disks.forEach(checks::directory);
+            node.node().settings().ifPresent(checks::settings);
+        }
+        return checks.found;
+    }
+
+    private void refuses(String what, Step... fix) {
+        found.add(Problem.of("N01", Effect.REFUSES, node, what, fix));
+    }
+
+    /** The id of most other nodes; without any, that of this node's older file. */
+    private Optional<String> clusterId() {
+        Stream<NodeCopy> others = Stream.concat(analysis.nodes().stream(), analysis.neighbours().stream()
+            .flatMap(other -> other.nodes().stream()).filter(this::isItsController)).filter(other -> other != node.node());
+        Map<String, Long> counts = others.filter(other -> other.disks().get(0).hasMetadataLog())
+            .flatMap(other -> other.disks().get(0).clusterId().stream())
+            .collect(Collectors.groupingBy(id -> id, LinkedHashMap::new, Collectors.counting()));
+        Optional<String> own = disks.stream().sorted(Comparator.comparing(disk -> !isRegistered(disk)))
+            .flatMap(disk -> disk.clusterId().stream()).findFirst();
+        boolean voter = node.phase() == Broker.Phase.UNREGISTERED && disks.get(0).hasMetadataLog()
+            || node.node().settings().filter(ServerSettings::isController).isPresent();
+        return counts.entrySet().stream().max(Map.Entry.comparingByValue())
+            .filter(most -> own.isEmpty() || !counts.containsKey(own.get()) && most.getValue() > (voter ? 1 : 0))
+            .map(Map.Entry::getKey).or(() -> own);
+    }
+
+    /** A node that was formatted with another cluster id has no log, and only its settings tie it to a quorum. */
+    private boolean isItsController(NodeCopy other) {
+        return node.metadataEnd() == 0 && other.settings().filter(ServerSettings::isController).map(QuorumChecks::controllers)
+            .filter(theirs -> node.node().settings().map(QuorumChecks::controllers)
+                .filter(ours -> !Collections.disjoint(ours, theirs)).isPresent()).isPresent();
+    }
+
+    private List<String> registered() {
+        return analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER).filter(broker -> broker.nodeId() == node.id())
+            .flatMap(broker -> Broker.of(end, broker).directories().stream())).toList();
+    }
+
+    private boolean isRegistered(Disk disk) {
+        return disk.id().map(DirectoryId::toString).filter(registered()::contains).isPresent();
+    }
+
+    private void directory(Disk disk) {
+        Optional<FileReading<MetaProperties>> file = disk.scan().flatMap(DirectoryScan::metaProperties);
+        Optional<String> cluster = clusterId();
+        if (file.isEmpty()) {
+            if (disk.servedBroker() && !Migration.hasZooKeeper(node.node())
+                && disk.files().stream().noneMatch(other -> other.ownName().equals(FILE))) {
+                refuses(disk.label() + " has no meta.properties", rewrite(disk, false, "Do not format the directory"));
+            }
+        } else if (disk.meta().isEmpty()) {
+            if (!file.get().notRead()) {
+                found.add(Problem.of("N01", disk.hasMetadataLog() ? Effect.REFUSES : Effect.BROKEN, node,
+                    "Kafka cannot read " + disk.label() + "/" + FILE, rewrite(disk, true, "Do not format the directory")));
+            }
+        } else if (disk.clusterId().isPresent() && !disk.clusterId().equals(cluster)) {
+            String where = disks.stream().filter(other -> other.clusterId().equals(cluster)).map(Disk::label).findFirst()
+                .orElse("the quorum");
+            refuses(disk.label() + " has the cluster id " + disk.clusterId().get() + ", but " + where + " has " + cluster.get(),
+                rewrite(disk, true, "First check that " + cluster.get() + " is the id that the cluster had, and that this disk "
+                    + "is not another cluster's"));
+        } else if (disk.nodeId().isPresent() && disk.nodeId().getAsInt() != node.id()) {
+            refuses(disk.label() + " has the node id " + disk.nodeId().getAsInt(), isRegistered(disk)
+                ? rewrite(disk, true, "The broker has registered this disk as its own")
+                : Step.say("Mount this node's own disk there. This one belongs to node " + disk.nodeId().getAsInt() + "."));
+        } else if (isTwin(disk)) {
+            refuses(disk.label() + " has the directory id of another log directory", rewrite(disk, true, "The file was copied"));
+        }
+    }
+
+    private boolean isTwin(Disk disk) {
+        return disk.id().isPresent() && disks.subList(0, disks.indexOf(disk)).stream().map(Disk::id).anyMatch(disk.id()::equals);
+    }
+
+    /** The id that the cluster knows a directory by. */
+    private Optional<String> directoryId(Disk disk) {
+        Optional<String> own = disk.id().filter(id -> !isTwin(disk)).map(DirectoryId::toString);
+        List<String> unclaimed = new ArrayList<>(registered());
+        disks.forEach(other -> other.id().map(DirectoryId::toString).ifPresent(unclaimed::remove));
+        Optional<String> ofVoter = QuorumChecks.voters(analysis).stream()
+            .filter(voter -> disk.hasMetadataLog() && voter.id() == node.id() && !voter.directoryId().isZero())
+            .map(voter -> voter.directoryId().toString()).findFirst();
+        boolean only = disks.stream().allMatch(other -> other == disk || isRegistered(other));
+        return own.filter(id -> isRegistered(disk) || !disk.servedBroker()).or(() -> ofVoter)
+            .or(() -> unclaimed.stream().filter(id -> only && unclaimed.size() == 1).findFirst()).or(() -> own);
+    }
+
+    private Step rewrite(Disk disk, boolean exists, String first) {
+        if (clusterId().isEmpty() || node.id() < 0) {
+            return Step.say(first + ". Audit it together with its server.properties and a copy of another node, which have the "
+                + "values for the file.");
+        }
+        List<String> lines = new ArrayList<>(List.of("version=1", "cluster.id=" + Quote.property(clusterId().get()),
+            "node.id=" + node.id()));
+        directoryId(disk).ifPresent(id -> lines.add("directory.id=" + id));
+        DiskCommands commands = new DiskCommands(node, disk);
+        return (exists ? commands.moveOut(FILE) : commands).write(FILE, lines)
+            .step(first + ". Write meta.properties with " + English.and(lines));
+    }
+
+    private void settings(ServerSettings settings) {
+        if (settings.nodeId().isPresent() && settings.nodeId().getAsInt() != node.id()) {
+            refuses("its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has " + node.id(),
+                Step.say("Set node.id=" + node.id() + " in its settings, or give that node its own disks. Do not change "
+                    + "meta.properties: the broker would set its folders aside."));
+        }
+        List<String> configured = node.node().configured();
+        node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)
+            .ifPresent(path -> refuses("its metadata log is in " + path + ", but its settings expect it in " + configured.get(0),
+                Step.say("Set metadata.log.dir=" + Quote.property(path) + " in its settings.")));
+    }
+}

@@ -1,0 +1,77 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+
+/** How offline partitions get their best replica as the leader. */
+public final class LeaderAdvice {
+    private LeaderAdvice() {
+    }
+
+    /** The steps for offline partitions. Those whose last leader has lost its data are left to the fix of that problem. */
+    public static List<Step> of(Analysis analysis, List<Outlook> partitions) {
+        Map<Integer, List<Outlook>> byCandidate = new TreeMap<>();
+        for (Outlook outlook : partitions) {
+            if (outlook.isOffline() && outlook.replicas().stream().noneMatch(one -> one.why() == Why.LEADS_WITHOUT_FOLDER
+                || one.why() == Why.LEADS_SHORT)) {
+                outlook.best(one -> one.isServed() && outlook.candidates().contains(one.broker())).map(Replica::broker)
+                    .or(() -> outlook.candidates().stream().findFirst()).filter(id -> !online(analysis).contains(id))
+                    .ifPresent(id -> byCandidate.computeIfAbsent(id, key -> new ArrayList<>()).add(outlook));
+            }
+        }
+        List<Step> steps = new ArrayList<>();
+        byCandidate.forEach((broker, offline) -> {
+            steps.add(Step.say("Start broker " + broker + " with its data, after any fix above. It was in sync for "
+                + Problem.some(offline.stream().map(Outlook::name)) + ", and Kafka elects it by itself."));
+            steps.addAll(without(analysis, broker, offline, "Only if broker " + broker + " cannot come back, and at the cost of "
+                + "what only it holds: "));
+        });
+        return steps;
+    }
+
+    /** The best folder that could lead in place of a broker's. */
+    public static Optional<Replica> bestWithout(Outlook outlook, int broker) {
+        return outlook.best(one -> one.isServed() && one.broker() != broker
+            && outlook.partition().orElseThrow().partitionState().replicas().has(one.broker()));
+    }
+
+    /** Elects the best of the other replicas while a broker is down; no steps if there is none. */
+    static List<Step> without(Analysis analysis, int broker, List<Outlook> partitions, String condition) {
+        Set<Integer> online = online(analysis);
+        Map<Entity, List<Integer>> orders = new LinkedHashMap<>();
+        for (Outlook outlook : partitions) {
+            Entity partition = outlook.partition().orElseThrow();
+            bestWithout(outlook, broker).ifPresent(best -> orders.put(partition, Stream.concat(Stream.of(best.broker()),
+                partition.partitionState().replicas().stream().boxed().filter(id -> id != broker
+                    && (online.contains(id) || outlook.served(id).isPresent()))).distinct().toList()));
+        }
+        List<Integer> needed = orders.values().stream().flatMap(List::stream).distinct().sorted().toList();
+        return orders.isEmpty() ? List.of() : List.of(
+            new Step(condition + "with " + Names.nodes("broker", needed) + " running and no other replica, make the best of "
+                + "them the leader. The others truncate to match it within a second, so keep their copies:",
+                ClusterCommands.elect(orders)),
+            new Step("That took broker " + broker + " off the replicas, so its start sets its folders aside and truncates none. "
+                + "Only after that start, assign it again:", ClusterCommands.assignAgain(orders.keySet())));
+    }
+
+    private static Set<Integer> online(Analysis analysis) {
+        return analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER).map(broker -> Broker.of(end, broker)))
+            .filter(broker -> broker.phase() == Broker.Phase.ONLINE).map(Broker::id).collect(Collectors.toSet());
+    }
+}

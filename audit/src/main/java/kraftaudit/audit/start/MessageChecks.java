@@ -1,0 +1,215 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.audit.words.LossWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.node.MessageCount;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.PartitionState;
+
+/** N05 and N06: messages that a broker's start takes from their partition. */
+final class MessageChecks {
+    private final Analysis analysis;
+    private final BrokerRows rows;
+    private final BrokerCopy node;
+    private final List<Problem> found = new ArrayList<>();
+
+    private MessageChecks(Analysis analysis, BrokerRows rows) {
+        this.analysis = analysis;
+        this.rows = rows;
+        node = rows.node();
+    }
+
+    static List<Problem> of(Analysis analysis, BrokerRows rows) {
+        MessageChecks checks = new MessageChecks(analysis, rows);
+        checks.leadsWithoutMessages();
+        checks.truncates();
+        checks.setsAside();
+        checks.hasSetAside();
+        checks.expires();
+        checks.dependsOnOrder();
+        checks.forgetsLogStart();
+        checks.lostDirectory();
+        return checks.found;
+    }
+
+    private void add(String rule, Effect effect, List<Replica> replicas, String what, Step... fix) {
+        if (!replicas.isEmpty()) {
+            found.add(Problem.of(rule, effect, node, what, fix));
+        }
+    }
+
+    private static String count(List<Replica> replicas) {
+        List<MessageCount> counts = replicas.stream()
+            .map(one -> one.discard().map(Replica.Discard::messages).orElse(MessageCount.UNKNOWN)).toList();
+        return LossWords.count(counts.stream().mapToLong(MessageCount::committed).sum(),
+            counts.stream().anyMatch(one -> one.all().isEmpty()) ? OptionalLong.empty()
+                : OptionalLong.of(counts.stream().mapToLong(one -> one.all().getAsLong()).sum()));
+    }
+
+    private static boolean leadsBadly(Replica replica) {
+        return replica.why() == Why.LEADS_WITHOUT_FOLDER || replica.why() == Why.LEADS_SHORT;
+    }
+
+    /** A folder of this broker that it does not take, and that no other folder beats. */
+    private Optional<Replica> spare(Replica missing) {
+        Outlook outlook = rows.outlook(missing);
+        return outlook.best(one -> one.broker() == node.id() && !one.isServed() && one.log().hasRecords())
+            .filter(one -> missing.folder().isEmpty() && one.log().end() >= outlook.best().orElseThrow().committedEnd());
+    }
+
+    private void leadsWithoutMessages() {
+        List<Replica> bad = rows.where(one -> leadsBadly(one) && spare(one).isEmpty());
+        Map<Boolean, List<Replica>> byRescue = bad.stream().collect(Collectors.partitioningBy(one -> other(one).isPresent()));
+        List<Replica> shared = byRescue.get(true);
+        add("N06", Effect.LOSES, shared, "it would lead " + BrokerRows.names(shared) + " without its messages, and the other "
+            + "replicas would discard " + count(shared.stream().map(one -> other(one).orElseThrow()).toList()),
+            LeaderAdvice.without(analysis, node.id(), shared.stream().map(rows::outlook).toList(),
+                "Put the folders back if they still exist. Otherwise, ").toArray(Step[]::new));
+        List<Replica> alone = byRescue.get(false).stream().filter(one -> node.notedEnd(one.partition()) > 0
+            || one.why() == Why.LEADS_SHORT || hasLostDirectory(one)).toList();
+        add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
+            "it would lead " + BrokerRows.names(alone) + " without its messages, which are in no folder of this capture",
+            Step.say("Look on the node: if the folders are there, only the copy lacks them. Otherwise put them or their disk "
+                + "back, or audit again with copies of the other replicas. A start hands out the lost offsets again."));
+    }
+
+    private boolean hasLostDirectory(Replica replica) {
+        PartitionState state = rows.outlook(replica).partition().orElseThrow().partitionState();
+        return state.directories().stream().anyMatch(id -> !id.isReserved()) && node.node().disks().stream()
+            .noneMatch(disk -> disk.id().map(state.directories()::contains).orElse(true));
+    }
+
+    private Optional<Replica> other(Replica replica) {
+        return LeaderAdvice.bestWithout(rows.outlook(replica), node.id()).filter(one -> one.discard().isPresent());
+    }
+
+    private boolean followsUncleanElection(Replica replica) {
+        return rows.outlook(replica).partition().flatMap(one -> analysis.replicas().elections().after(one, replica)).isPresent();
+    }
+
+    /** A tail that was never committed goes at every change of the leader. */
+    private void truncates() {
+        List<Replica> cut = rows.where(one -> one.why() == Why.DIVERGED
+            && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly)
+            && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one)));
+        boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
+        String keep = "Keep the folders outside the log directory; after that the broker can start. The messages return to "
+            + "their topic only if they are produced again (kafka-dump-log.sh --print-data-log reads them)";
+        if (node.changing()) {
+            add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, "its copy holds " + count(cut) + " of "
+                + BrokerRows.names(cut)
+                + " that the leader lacks", Step.say("Keep this copy: the broker itself has probably discarded them."));
+            return;
+        }
+        add("N06", certain ? Effect.LOSES : Effect.ENDANGERS, cut, "it would discard " + count(cut) + " of "
+            + BrokerRows.names(cut)
+            + ", which the new leader lacks", DiskCommands.forEach(node, cut, keep, (to, one) -> to.copyOut(one.folderName())));
+        List<Replica> open = rows.where(one -> one.why() == Why.NOT_COMPARED && followsUncleanElection(one));
+        add("N06", Effect.ENDANGERS, open, "it missed an unclean election of " + BrokerRows.names(open) + ", and these files do "
+            + "not show what it would discard",
+            DiskCommands.forEach(node, open, keep, (to, one) -> to.copyOut(one.folderName())));
+    }
+
+    private void setsAside() {
+        Map<Why, List<Replica>> byCause = rows.where(MessageChecks::leadsBadly).stream().flatMap(one -> spare(one).stream())
+            .collect(Collectors.groupingBy(Replica::why, TreeMap::new, Collectors.toList()));
+        byCause.forEach((why, spare) -> add("N05", Effect.LOSES, spare, BrokerRows.names(spare) + " would start empty and lose "
+            + count(spare) + ", because " + Problem.some(spare.stream().map(Replica::place)) + switch (why) {
+                case NO_TOPIC_ID -> Names.verb(spare.size(), "lacks", "lack") + " partition.metadata and would be set aside";
+                case MARKED_DELETED -> " would be deleted";
+                default -> " would not be used under that name";
+            }, DiskCommands.forEach(node, spare, why == Why.NO_TOPIC_ID ? "Unless the folder is left from an earlier topic of "
+                + "that name, write partition.metadata with the id from the log (" + Problem.some(spare.stream()
+                    .map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString())) + ")"
+                : "Give the folder its name back, without its indexes: with them, retention can delete the messages",
+                this::takeBack)));
+        Set<Replica> told = Collections.newSetFromMap(new IdentityHashMap<>());
+        byCause.values().forEach(told::addAll);
+        List<Replica> rest = rows.where(one -> (one.why() == Why.NO_TOPIC_ID || one.why() == Why.WRONG_NAME
+            || one.why() == Why.UNKNOWN_PARTITION) && one.log().hasRecords() && !told.contains(one));
+        add("N05", Effect.AT_RISK, rest, "its next start leaves " + Problem.some(rest.stream().map(Replica::place))
+            + " unused, for want of the right name or topic id", Step.say("Kafka keeps these folders, and fetches its partitions "
+                + "again from their leaders. Check that another replica leads, and that the disk has room for both."));
+    }
+
+    private void takeBack(DiskCommands commands, Replica spare) {
+        if (spare.folder().orElseThrow().topicId().isEmpty()) {
+            rows.writeTopicId(commands, spare);
+        }
+        if (!spare.folderName().equals(spare.partition())) {
+            commands.moveIndexesOut(spare.folderName()).rename(spare.folderName(), spare.partition());
+        }
+    }
+
+    /** The partition has gone on without them. */
+    private void hasSetAside() {
+        List<Replica> aside = rows.where(one -> (one.why() == Why.ALREADY_STRAY || one.why() == Why.NOT_ASSIGNED
+            || one.why() == Why.MARKED_DELETED) && one.discard().filter(cut -> cut.losesCommitted() || followsUncleanElection(one)
+                || cut.from() == one.log().start() && !node.changing()).isPresent()
+            && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly));
+        add("N06", aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST : Effect.AT_RISK,
+            aside, "the leader of " + BrokerRows.names(aside) + " lacks " + count(aside) + ", which remain in "
+                + Problem.some(aside.stream().map(Replica::place)), Step.say("Keep these folders, and do not rename them back: "
+                + "Kafka would truncate them. It keeps a stray folder, but deletes one named *-delete. kafka-dump-log.sh "
+                + "--print-data-log reads the messages."));
+    }
+
+    private void expires() {
+        List<Replica> expiring = rows.with(Why.EXPIRES);
+        add("N05", expiring.stream().anyMatch(one -> one.discard().isPresent()) ? Effect.LOSES : Effect.ENDANGERS, expiring,
+            "retention would delete the last segment of " + BrokerRows.names(expiring) + " early, because its time index ends in "
+                + "zeros", DiskCommands.forEach(node, expiring, "Move the indexes away, so that Kafka builds them again",
+                    (commands, one) -> commands.moveIndexesOut(one.folderName())));
+    }
+
+    private void dependsOnOrder() {
+        List<Replica> behind = rows.with(Why.ORDER_DECIDES);
+        List<Integer> first = behind.stream().flatMap(one -> rows.outlook(one).candidates().stream())
+            .filter(id -> id != node.id()).distinct().sorted().toList();
+        add("N06", Effect.ENDANGERS, behind, "it lacks committed messages of " + BrokerRows.names(behind) + ", and the order of "
+            + "the starts can make it the leader", Step.say("Start " + (first.isEmpty() ? "the other replicas"
+                : Names.nodes("broker", first)) + " first, and this one only once these partitions have another leader."));
+    }
+
+    /** Each log directory has its own checkpoints, which do not follow a folder that is moved by hand. */
+    private void forgetsLogStart() {
+        List<Replica> moved = rows.where(one -> !node.changing() && one.isServed() && one.why() != Why.TWICE
+            && node.node().disks().stream().anyMatch(disk -> disk != one.disk().orElseThrow()
+                && disk.contents().offsets().logStart(one.partition()) > one.log().start()));
+        add("N05", Effect.AT_RISK, moved, "deleted records of " + BrokerRows.names(moved) + " become readable again, because the "
+            + "folder was moved to another log directory", Step.say("Move the folder back before the start. "
+                + "kafka-reassign-partitions.sh moves it together with its log start."));
+    }
+
+    private void lostDirectory() {
+        Set<Entity> offline = analysis.unplanned().stream().flatMap(incident -> incident.of(Episode.Type.OFFLINE).stream())
+            .filter(one -> one.trigger().type() == Cause.Type.DIRECTORY_FAILED && one.trigger().node() == node.id()
+                && one.lasts())
+            .flatMap(one -> one.partition().stream()).collect(Collectors.toSet());
+        List<Replica> empty = rows.where(one -> one.why() == Why.IN_USE && one.log().exact() && one.log().end() == 0
+            && rows.outlook(one).partition().filter(offline::contains).isPresent()
+            && rows.outlook(one).candidates().equals(List.of(node.id())));
+        add("N06", Effect.ENDANGERS, empty, "it registered without the log directory that holds the only replica in sync of "
+            + BrokerRows.names(empty) + ", and would lead with an empty folder", DiskCommands.forEach(node, empty, "Put that "
+                + "directory back into log.dirs, and move the empty folder away", (to, one) -> to.moveOut(one.folderName())));
+    }
+}

@@ -1,0 +1,66 @@
+package kraftaudit.audit.start;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.state.Origin;
+
+/** N07: messages on disk whose topics the metadata never had. */
+final class MetadataChecks {
+    private static final Step KEEP = Step.say("Keep the folders, also those named *-stray: they hold the messages. Do not create "
+        + "the topics again. Look for the old __cluster_metadata-0 on any broker, controller or backup, and give it to "
+        + "`kraft-audit recover --plan`.");
+
+    private MetadataChecks() {
+    }
+
+    static Optional<Problem> of(Analysis analysis, BrokerRows rows) {
+        BrokerCopy node = rows.node();
+        List<Replica> held = rows.where(one -> one.log().hasRecords() && one.folder().orElseThrow().topicId().isPresent()
+            && one.why() != Why.MARKED_DELETED);
+        if (held.isEmpty() || Migration.hasZooKeeper(node.node()) || analysis.migration().filter(Migration::isBeforeImport)
+            .isPresent()) {
+            return Optional.empty();
+        } else if (analysis.last().offset() < 0) {
+            return gone(analysis, node, held);
+        }
+        List<Replica> unknown = held.stream().filter(one -> !analysis.end().orElseThrow().isPartial()
+            && (one.why() == Why.UNKNOWN_TOPIC || one.why() == Why.ALREADY_STRAY)
+            && !analysis.replicas().hasHeardOf(one.folder().orElseThrow().topicId().orElseThrow())).toList();
+        if (unknown.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean coming = unknown.stream().anyMatch(one -> one.why() == Why.UNKNOWN_TOPIC);
+        String folders = (coming ? "it would set aside " : "it has set aside ") + Names.count(unknown.size(), "folder")
+            + " with messages (" + BrokerRows.names(unknown) + ")";
+        Optional<Origin> birth = analysis.coverage().from().filter(from -> from.offset() == 0 && analysis.migration().isEmpty());
+        if (birth.isEmpty() && unknown.size() < held.size()) {
+            return Optional.of(Problem.of("N07", Effect.NOTE, node, folders + ", whose topics may have been deleted before the "
+                + "log begins", Step.say("If those topics were deleted, nothing is wrong. Kafka never deletes a stray folder.")));
+        }
+        boolean most = unknown.size() * 2 > held.size();
+        return Optional.of(Problem.of("N07", coming ? Effect.ENDANGERS : most && birth.isPresent() ? Effect.LOST : Effect.AT_RISK,
+            node, folders + ", because "
+                + birth.filter(from -> most).map(from -> "the metadata is younger than the data: its log "
+                + "began anew at " + TimeWords.second(from.timestamp())).orElse("the metadata does not have their topic ids")
+                + ". Keep the folders", KEEP));
+    }
+
+    private static Optional<Problem> gone(Analysis analysis, BrokerCopy node, List<Replica> held) {
+        boolean mayBeElsewhere = node.node().settings().isPresent() && !node.whole()
+            || node.node().settings().filter(one -> !one.isController()).isPresent() && analysis.nodes().size() == 1
+            || analysis.neighbours().stream().anyMatch(other -> other.last().offset() >= 0);
+        return mayBeElsewhere ? Optional.empty()
+            : Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "the metadata log is gone "
+            + "or was not copied, and with a new one the broker would set aside " + Names.count(held.size(), "folder")
+            + " with messages (" + BrokerRows.names(held) + "). Keep the folders", KEEP));
+    }
+}

@@ -1,0 +1,172 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Fate;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.reader.batch.Damage;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.CopyHistory;
+
+/**
+ * What happens when the copied nodes of a cluster start.
+ *
+ * @param problems worst first
+ */
+public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
+    /** Nothing was examined. */
+    public static final NextStart NONE = new NextStart(List.of(), List.of());
+
+    public NextStart {
+        nodes = List.copyOf(nodes);
+        problems = List.copyOf(problems);
+    }
+
+    /** What a start leads to, the worst first. */
+    public enum Result { DO_NOT_START, REFUSES, IMPAIRED, UNKNOWN, STARTS }
+
+    /** What a result does not cover. */
+    public enum Unexamined { FOLDERS, SOME_FOLDERS, SEGMENTS, SETTINGS, CHANGES_UNDER_WAY, METADATA }
+
+    /**
+     * One node.
+     *
+     * @param name  such as {@code broker 13}
+     * @param fates how many of its replicas have each
+     */
+    public record NodeStart(int id, String name, Result result, Set<Unexamined> unexamined, Map<Fate, Long> fates) {
+    }
+
+    /** Worked out once for each analysis. */
+    public static NextStart of(Analysis analysis) {
+        return analysis.derived(NextStart.class, NextStart::examine);
+    }
+
+    private static NextStart examine(Analysis analysis) {
+        List<Problem> problems = new ArrayList<>();
+        List<NodeStart> nodes = new ArrayList<>();
+        for (BrokerCopy node : analysis.replicas().nodes()) {
+            Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
+            List<Problem> own = new ArrayList<>(IdentityChecks.of(analysis, node));
+            node.node().settings().ifPresent(settings -> {
+                QuorumChecks.settings(analysis, node, settings).ifPresent(own::add);
+                AddressChecks.settings(analysis, node, settings).ifPresent(own::add);
+            });
+            node.node().settingsFile().filter(file -> file.value().isEmpty()).ifPresent(file -> own.add(unread(file)));
+            copy.ifPresent(log -> own.addAll(QuorumChecks.log(analysis, node, log)));
+            Map<Fate, Long> fates = new EnumMap<>(Fate.class);
+            if (node.node().hasFolders() || node.blank() && analysis.replicas().areExamined()) {
+                BrokerRows rows = new BrokerRows(node, analysis.replicas().outlooks());
+                own.addAll(FolderChecks.of(rows));
+                own.addAll(MessageChecks.of(analysis, rows));
+                MetadataChecks.of(analysis, rows).ifPresent(own::add);
+                rows.where(any -> true).forEach(replica -> fates.merge(replica.why().fate(), 1L, Long::sum));
+            }
+            own.forEach(problem -> problems.add(copy.filter(log -> problem.where().offset().isEmpty() && problem.node() >= 0)
+                .map(log -> problem.at(Where.copy(log.id().name()))).orElse(problem)));
+            Set<Unexamined> unexamined = unexamined(analysis, node, copy);
+            nodes.add(new NodeStart(node.id(), name(node), result(own, unexamined), unexamined,
+                Collections.unmodifiableMap(fates)));
+        }
+        analysis.looseSettings().stream().filter(file -> file.value().isEmpty()).forEach(file -> problems.add(unread(file)));
+        analysis.end().filter(end -> analysis.last().offset() >= 0).ifPresent(end -> {
+            problems.addAll(AddressChecks.registered(analysis, end));
+            problems.addAll(UpgradeChecks.of(analysis, end));
+        });
+        problems.sort(Comparator.comparing(Problem::effect));
+        return new NextStart(nodes, problems);
+    }
+
+    private static Problem unread(FileReading<ServerSettings> file) {
+        return Problem.ofCluster("N08", Effect.AT_RISK, file.file().name() + " could not be read: "
+            + file.oddities().get(0).found(),
+            Problem.Step.say("Check the file on the node. A backslash in a path has to be doubled."));
+    }
+
+    private static boolean isBroker(BrokerCopy node) {
+        return node.phase() != Broker.Phase.UNREGISTERED || node.node().disks().stream().anyMatch(Disk::servedBroker);
+    }
+
+    private static String name(BrokerCopy node) {
+        return node.id() < 0 ? node.node().disks().get(0).label() : (isBroker(node) ? "broker " : "node ") + node.id();
+    }
+
+    private static Result result(List<Problem> problems, Set<Unexamined> unexamined) {
+        List<Effect> effects = problems.stream().map(Problem::effect).toList();
+        if (effects.stream().anyMatch(Effect::forbidsStart)) {
+            return Result.DO_NOT_START;
+        } else if (effects.contains(Effect.REFUSES)) {
+            return Result.REFUSES;
+        }
+        return effects.contains(Effect.BROKEN) ? Result.IMPAIRED : unexamined.contains(Unexamined.METADATA) ? Result.UNKNOWN
+            : Result.STARTS;
+    }
+
+    private static Set<Unexamined> unexamined(Analysis analysis, BrokerCopy node, Optional<CopyHistory> copy) {
+        Set<Unexamined> left = EnumSet.noneOf(Unexamined.class);
+        if (node.node().hasFolders()) {
+            if (!node.whole() || analysis.replicas().isExcerpt(node.id())) {
+                left.add(Unexamined.SOME_FOLDERS);
+            }
+            if (node.node().disks().stream().anyMatch(disk -> disk.contents().listed())) {
+                left.add(Unexamined.SEGMENTS);
+            }
+            if (node.changing()) {
+                left.add(Unexamined.CHANGES_UNDER_WAY);
+            }
+        } else if (isBroker(node) && !node.blank()) {
+            left.add(Unexamined.FOLDERS);
+        }
+        if (node.node().settings().isEmpty()) {
+            left.add(Unexamined.SETTINGS);
+        }
+        boolean disputed = analysis.cluster().conflict() || analysis.cluster().clusterIds().size() > 1 || analysis.neighbours()
+            .stream().anyMatch(other -> !Collections.disjoint(other.cluster().clusterIds(), analysis.cluster().clusterIds()));
+        if (disputed || analysis.last().offset() < 0 || node.node().disks().get(0).meta().isEmpty()
+            || Migration.hasZooKeeper(node.node()) || copy.filter(NextStart::isDamaged).isPresent()) {
+            left.add(Unexamined.METADATA);
+        }
+        return Collections.unmodifiableSet(left);
+    }
+
+    /** Other rules report the damage. Whether Kafka gets past it depends on its release and on where it lies. */
+    private static boolean isDamaged(CopyHistory copy) {
+        return !copy.scan().readWholeLog() || !copy.held().gaps().isEmpty() || copy.held().firstBreak().isPresent()
+            || copy.scan().lacksLog() || copy.scan().leaderEpochs().filter(file -> file.value().isEmpty()).isPresent()
+            || copy.scan().partitionMetadata().filter(file -> !file.oddities().isEmpty()).isPresent()
+            || copy.scan().scans().stream().flatMap(scan -> scan.regions().stream()).anyMatch(Damage.class::isInstance)
+            || copy.held().startOffset() > copy.checkpoints().stream().filter(CheckpointFacts::usable)
+                .mapToLong(one -> one.id().endOffset()).max().orElse(0);
+    }
+
+    /** A problem with its node, as a clause: {@code do not start broker 13: it would ...}. */
+    public String words(Problem problem) {
+        if (problem.node() < 0 && !problem.effect().forbidsStart() && problem.effect() != Effect.REFUSES) {
+            return problem.what();
+        }
+        String node = nodes.stream().filter(one -> one.id() >= 0 && one.id() == problem.node()).map(NodeStart::name).findFirst()
+            .orElse("the node of " + problem.where().copy());
+        return (problem.effect().forbidsStart() ? "do not start " + node : problem.effect() == Effect.REFUSES
+            ? node + " refuses to start" : node) + ": " + problem.what();
+    }
+
+    /** The problems that one rule reports. */
+    public List<Problem> of(String rule) {
+        return problems.stream().filter(problem -> problem.rule().equals(rule)).toList();
+    }
+}

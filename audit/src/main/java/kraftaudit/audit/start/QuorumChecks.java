@@ -1,0 +1,171 @@
+package kraftaudit.audit.start;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.event.VoterKey;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.state.Kind;
+
+/** N02 and N03: a node has to find its quorum, and to replay its metadata log. */
+final class QuorumChecks {
+    private static final String VOTERS = "controller.quorum.voters";
+    private static final String SERVERS = "controller.quorum.bootstrap.servers";
+
+    private QuorumChecks() {
+    }
+
+    /** The last voters of a dynamic quorum; none for a static one. */
+    static List<Voter> voters(Analysis analysis) {
+        return analysis.cluster().main().flatMap(main -> main.state().voters().at(Long.MAX_VALUE).value()).map(VoterSet::voters)
+            .orElse(List.of());
+    }
+
+    /** Host and port of each controller that a node asks for the leader. */
+    static List<String> controllers(ServerSettings settings) {
+        return settings.list(settings.list(SERVERS).isEmpty() ? VOTERS : SERVERS).stream()
+            .map(address -> address.substring(address.indexOf('@') + 1)).toList();
+    }
+
+    static Optional<Problem> settings(Analysis analysis, BrokerCopy node, ServerSettings settings) {
+        if (!settings.isBroker() && !settings.isController()) {
+            return Optional.empty();
+        }
+        List<Integer> configured = settings.list(VOTERS).stream().filter(voter -> voter.matches("[0-9]{1,9}@.*"))
+            .map(voter -> Integer.valueOf(voter.substring(0, voter.indexOf('@')))).sorted().toList();
+        List<Integer> known = !voters(analysis).isEmpty() ? List.of() : analysis.cluster().main().stream()
+            .flatMap(main -> main.state().events().only(Event.LeaderChange.class)).reduce((first, last) -> last).stream()
+            .flatMap(change -> change.voters().stream()).map(VoterKey::id).sorted().toList();
+        Step fix = Step.say(rightControllers(analysis, node, known));
+        if (!settings.has(VOTERS) && !settings.has(SERVERS)) {
+            return Optional.of(Problem.of("N02", Effect.REFUSES, node, "its settings name no controller", fix));
+        } else if (!configured.isEmpty() && configured.contains(node.id()) != settings.isController()) {
+            return Optional.of(Problem.of("N02", Effect.REFUSES, node, settings.isController()
+                ? "it is a controller, but " + VOTERS + " lacks it" : "it is only a broker, but " + VOTERS + " lists it", fix));
+        } else if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS)) {
+            return Optional.of(Problem.of("N02", Effect.BROKEN, node, "the quorum is static, and without " + VOTERS
+                + " this controller does not vote", fix));
+        } else if (!configured.isEmpty() && !known.isEmpty() && !configured.equals(known)) {
+            return Optional.of(Problem.of("N02", settings.isController() ? Effect.ENDANGERS : Effect.AT_RISK, node, VOTERS
+                + " lists " + English.and(configured) + ", but the quorum consists of " + English.and(known)
+                + (settings.isController() ? ", so a leader without the metadata can be elected" : ""), fix));
+        }
+        return ports(analysis, settings).map(wrong -> Problem.of("N09", Effect.BROKEN, node, wrong, fix));
+    }
+
+    /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */
+    private static Optional<String> ports(Analysis analysis, ServerSettings settings) {
+        List<String> right = Stream.concat(addresses(analysis).values().stream().flatMap(List::stream),
+            analysis.settings().values().stream().filter(ServerSettings::isController)
+                .flatMap(one -> one.list("listeners").stream()
+                .filter(listener -> one.list("controller.listener.names").contains(listener.split(":", 2)[0]))
+                .map(listener -> listener.replaceFirst(".*://", "")))).distinct().toList();
+        List<String> asked = controllers(settings);
+        boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
+            right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))
+                && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));
+        return !wrong ? Optional.empty() : Optional.of("it looks for the controllers at " + English.and(asked)
+            + ", but they listen at " + English.and(right));
+    }
+
+    private static Map<Integer, List<String>> addresses(Analysis analysis) {
+        Map<Integer, List<String>> byId = new TreeMap<>();
+        analysis.end().ifPresent(end -> end.entities(Kind.CONTROLLER).forEach(controller -> byId.put(controller.nodeId(),
+            AddressChecks.listeners(controller).stream().map(listener -> listener.replaceFirst(".*://", "")).toList())));
+        byId.values().removeIf(List::isEmpty);
+        return byId;
+    }
+
+    private static String rightControllers(Analysis analysis, BrokerCopy node, List<Integer> staticVoters) {
+        Map<Integer, List<String>> addresses = addresses(analysis);
+        List<Integer> ids = staticVoters.isEmpty() ? voters(analysis).stream().map(Voter::id).toList() : staticVoters;
+        if (ids.isEmpty() || !addresses.keySet().containsAll(ids)) {
+            return "Give node " + node.id() + " the controller.quorum settings that the quorum last ran with.";
+        }
+        return "Set " + (staticVoters.isEmpty() ? SERVERS : VOTERS) + "=" + Quote.property(ids.stream()
+            .map(id -> (staticVoters.isEmpty() ? "" : id + "@") + addresses.get(id).get(0)).collect(Collectors.joining(",")))
+            + " in its settings, without " + (staticVoters.isEmpty() ? VOTERS : SERVERS) + ".";
+    }
+
+    static List<Problem> log(Analysis analysis, BrokerCopy node, CopyHistory copy) {
+        List<Problem> found = new ArrayList<>();
+        Disk disk = node.node().disks().get(0);
+        long loaded = copy.checkpoints().stream().filter(CheckpointFacts::usable).mapToLong(one -> one.id().endOffset()).max()
+            .orElse(0);
+        analysis.cluster().branches().stream().filter(branch -> branch.copies().contains(copy.id().name()))
+            .flatMap(branch -> analysis.unreplayable(branch).stream())
+            .filter(record -> record.at().offset() >= loaded && !record.at().checkpoint()
+                && analysis.cluster().status(record.at().offset(), record.at().epoch()) != Status.LOST).findFirst()
+            .ifPresent(record -> found.add(Problem.of("N03", isOnlyBroker(analysis, node) ? Effect.BROKEN : Effect.REFUSES, node,
+                "Kafka cannot replay the record at offset "
+                + record.at().offset() + ", which " + record.words(), Step.say("Do not delete the log or format the node. "
+                    + "`kraft-audit recover --plan` says how to start again without that record, and what that costs."))
+                .at(Where.copy(copy.id().name()).atOffset(record.at().offset()))));
+        if (copy.scan().quorumState().filter(file -> file.value().isEmpty() && !file.notRead()).isPresent()) {
+            found.add(Problem.of("I02", Effect.REFUSES, node, "Kafka cannot read its quorum-state",
+                new DiskCommands(node, disk).moveOut(FileNames.METADATA_FOLDER + "/quorum-state").step("Move the file away. It "
+                    + "holds a voter's last vote, so start a voter only while the other voters, if any, have a leader")));
+        }
+        List<CapturedFile> stuck = copy.scan().directory().all(FileKind.CHECKPOINT_DELETED).stream()
+            .filter(file -> isOnWindows(node) && isReadOnly(file.path())).toList();
+        if (!stuck.isEmpty()) {
+            found.add(Problem.of("N04", Effect.AT_RISK, node, stuck.get(0).ownName() + " is read-only, which can stop Kafka's "
+                + "start on Windows", Step.say("In its __cluster_metadata-0, run: attrib -R *.checkpoint.deleted")));
+        }
+        return found;
+    }
+
+    /** Such a node logs a record that it cannot replay, and goes on. */
+    private static boolean isOnlyBroker(Analysis analysis, BrokerCopy node) {
+        return node.node().settings().map(settings -> !settings.isController()).orElseGet(() ->
+            !addresses(analysis).isEmpty() && !addresses(analysis).containsKey(node.id()));
+    }
+
+    /** Java ends the lines of meta.properties as its system does. */
+    private static boolean isOnWindows(BrokerCopy node) {
+        try {
+            Optional<CapturedFile> meta = node.node().disks().get(0).scan().flatMap(DirectoryScan::metaProperties)
+                .filter(file -> file.value().isPresent()).map(FileReading::file);
+            return node.node().configured().stream().anyMatch(path -> path.matches("[A-Za-z]:.*"))
+                || meta.isPresent() && Files.readString(meta.get().path(), StandardCharsets.ISO_8859_1).contains("\r\n");
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    private static boolean isReadOnly(Path file) {
+        try {
+            return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_WRITE);
+        } catch (IOException | UnsupportedOperationException notPosix) {
+            return !file.toFile().canWrite();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package kraftaudit.audit.start;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import kraftaudit.audit.Check;
+import kraftaudit.audit.Rule;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.state.Kind;
+
+/** N01 to N11: the {@link Problem}s as findings. */
+public final class StartRules {
+    private static final String NO_FOLDERS = "no partition folder was copied";
+
+    /** The rows of the catalogue. */
+    public static final List<Rule> ROWS = List.of(
+        row("N01", "The log directories and the settings of a node agree on who it is", "only metadata logs were copied",
+            nodes(node -> node.hasFolders() || node.settings().isPresent() || node.disks().size() > 1)),
+        row("N02", "The settings of a node name the voters of its quorum", "no server.properties",
+            nodes(node -> node.settings().isPresent())),
+        row("N03", "Kafka can replay the metadata log of every node", "no copy holds a log",
+            nodes(node -> node.disks().get(0).hasMetadataLog())),
+        row("N04", "A node can load everything in its log directories", NO_FOLDERS, StartRules::folders),
+        row("N05", "A broker takes every folder of its partitions as it is", NO_FOLDERS, StartRules::folders),
+        new Rule("N06", "The leader of a partition has every committed message", Severity.VIOLATION, Set.of(), List.of(),
+            check("N06", NO_FOLDERS, StartRules::folders)),
+        row("N07", "The metadata knows the topics that are on the disks", NO_FOLDERS, StartRules::folders),
+        row("N08", "Settings, offset checkpoints and the ends of partitions can be read", NO_FOLDERS, StartRules::folders),
+        row("N09", "Nodes have addresses at which they can reach each other", "no broker is registered",
+            analysis -> analysis.end().map(end -> end.count(Kind.BROKER)).orElse(0)),
+        row("N10", "A migration from ZooKeeper is finalised", "the cluster shows no trace of ZooKeeper",
+            analysis -> analysis.migration().stream().count()),
+        row(UpgradeChecks.RULE, "Nothing stands in the way of an upgrade", "no copy holds a log",
+            analysis -> analysis.last().offset() < 0 ? 0 : 1));
+
+    private StartRules() {
+    }
+
+    private static ToLongFunction<Analysis> nodes(Predicate<NodeCopy> examined) {
+        return analysis -> analysis.replicas().nodes().stream().map(BrokerCopy::node).filter(examined).count();
+    }
+
+    private static long folders(Analysis analysis) {
+        return analysis.replicas().nodes().stream().flatMap(node -> node.node().disks().stream()).filter(Disk::hasFolders)
+            .mapToLong(disk -> disk.contents().folders().size()).sum();
+    }
+
+    private static Rule row(String id, String title, String otherwise, ToLongFunction<Analysis> examined) {
+        return new Rule(id, title, Severity.IRREGULAR, Set.of(), List.of(), check(id, otherwise, examined));
+    }
+
+    private static Check.OnCluster check(String id, String otherwise, ToLongFunction<Analysis> examined) {
+        return (input, verdict) -> {
+            Analysis analysis = input.analysis();
+            NextStart start = NextStart.of(analysis);
+            start.of(id).forEach(problem -> verdict.broken(problem.effect().severity(), problem.where(), "", "",
+                start.words(problem)));
+            verdict.examined(examined.applyAsLong(analysis));
+            verdict.otherwise(otherwise);
+            if (id.equals("N06") && analysis.replicas().areExamined() && analysis.unplanned().stream()
+                .flatMap(incident -> incident.of(Episode.Type.UNCLEAN_ELECTION).stream())
+                .anyMatch(election -> analysis.replicas().loss(election).atMost().isEmpty())) {
+                verdict.undecided("what an unclean election cost, as no copy has the former leader's segments as they were");
+            }
+        };
+    }
+}

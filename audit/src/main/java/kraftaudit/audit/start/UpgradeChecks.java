@@ -1,0 +1,221 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.Registrations;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.start.Problem.Step;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.upgrades.Release;
+import kraftaudit.audit.words.MigrationWords;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.event.VersionRange;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.state.Brokers;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
+
+/** N10 and N11: what keeps a cluster from moving on. Unless a release is asked about, only what fails without warning counts. */
+public final class UpgradeChecks {
+    /** The id of the rule about upgrades. */
+    public static final String RULE = "N11";
+    private static final long LONG_GONE_MS = 3_600_000;
+    private static final long RESTART_MS = 120_000;
+
+    private final Analysis analysis;
+    private final ClusterState end;
+    private final Release release;
+    private final boolean asked;
+    private final List<Problem> found = new ArrayList<>();
+    private List<Registrations.Registration> registrations;
+
+    private UpgradeChecks(Analysis analysis, ClusterState end) {
+        this.analysis = analysis;
+        this.end = end;
+        release = analysis.upgrade().orElse(Release.NEWEST);
+        asked = analysis.upgrade().isPresent();
+    }
+
+    static List<Problem> of(Analysis analysis, ClusterState end) {
+        UpgradeChecks checks = new UpgradeChecks(analysis, end);
+        if (checks.asked) {
+            checks.level();
+            checks.formerControllers();
+        }
+        analysis.migration().ifPresent(checks::migration);
+        checks.settings();
+        end.entities(Kind.BROKER).filter(broker -> Brokers.TRUE.equals(end.certain(broker, Brokers.FENCED)))
+            .forEach(checks::formerBroker);
+        return checks.found;
+    }
+
+    /** The highest metadata.version of a release; empty if the release is unknown. */
+    public static OptionalInt levelOf(Release release) {
+        return IntStream.rangeClosed(1, MetadataVersions.highestKnown())
+            .filter(level -> MetadataVersions.name(level).startsWith(release + "-")).max();
+    }
+
+    /** What keeps a cluster from recording its id as KIP-1262 wants, apart from the releases of its nodes. */
+    public static List<String> ofClusterId(CaptureHistory history) {
+        List<String> obstacles = new ArrayList<>();
+        if (history.clusterIds().size() > 1) {
+            obstacles.add("meta.properties name " + history.clusterIds().size() + " cluster ids");
+        }
+        List<String> without = history.copies().stream().filter(copy -> copy.id().clusterId().isEmpty())
+            .map(copy -> copy.id().name()).toList();
+        if (!without.isEmpty() && without.size() < history.copies().size()) {
+            obstacles.add("no cluster.id is known for " + English.and(without));
+        }
+        return obstacles;
+    }
+
+    private void blocks(String what, Step... fix) {
+        found.add(Problem.ofCluster(RULE, Effect.AT_RISK, what, fix));
+    }
+
+    private int target() {
+        return levelOf(release).orElseThrow();
+    }
+
+    private Stream<Registrations.Registration> registrations() {
+        if (registrations == null) {
+            registrations = Registrations.of(analysis.cluster(), analysis.cluster().main().orElseThrow()).current();
+        }
+        return registrations.stream();
+    }
+
+    private static int supported(Registrations.Registration node) {
+        return Optional.ofNullable(node.features().get(LogState.METADATA_VERSION)).map(VersionRange::max).orElse(1);
+    }
+
+    private void level() {
+        // Before 3.3 the log did not record it.
+        long level = end.entities(Kind.FEATURE).filter(feature -> feature.name().equals(LogState.METADATA_VERSION))
+            .mapToLong(feature -> feature.value("level") instanceof Value.Number number ? number.number() : 0).findFirst()
+            .orElse(end.isPartial() ? 0L : 1L);
+        String now = "Kafka " + release + " cannot read metadata.version " + MetadataVersions.shown((int) level);
+        if (level > target()) {
+            blocks(now, Step.say("Choose a release that knows this level. Kafka cannot lower it across a change of its "
+                + "records."));
+        } else if (level > 0 && level < MetadataVersions.LEAST_READ && release.isAtLeast(Release.FOUR)) {
+            blocks(now, Step.say("Move to Kafka 3.9 first, and raise it there with kafka-features.sh upgrade --metadata 3.9."));
+        }
+        if (target() >= analysis.profile().firstLevel()) {
+            ofClusterId(analysis.cluster()).forEach(obstacle -> blocks("KIP-1262 needs one cluster id, but " + obstacle,
+                Step.say("Give every log directory a meta.properties with the cluster's id.")));
+        }
+    }
+
+    private void migration(Migration migration) {
+        if (migration.phase() == Migration.Phase.FINALISED) {
+            return;
+        }
+        Step next = Step.say(switch (migration.phase()) {
+            case NOT_ENABLED -> "Start no broker in KRaft mode: it would set its folders aside. Stop the controllers, move their "
+                + "log directories away, format them again, and start them with zookeeper.metadata.migration.enable=true and "
+                + "zookeeper.connect.";
+            case WAITING -> "Restart each broker that has not registered with zookeeper.metadata.migration.enable=true and the "
+                + "controller settings. The controller also waits for brokers that are gone but still have replicas.";
+            case DUAL_WRITE, MOVING_BROKERS -> "Restart the remaining brokers one by one with process.roles=broker and without "
+                + "their ZooKeeper settings. Keep those settings on the controllers until then.";
+            default -> "Restart the controllers one by one without their migration and ZooKeeper settings. After that there is "
+                + "no way back to ZooKeeper.";
+        });
+        if (asked && release.isAtLeast(Release.FOUR)) {
+            blocks("Kafka " + release + " cannot start before the migration from ZooKeeper is finalised", next);
+        }
+        found.add(Problem.ofCluster("N10", migration.isBeforeImport() ? Effect.AT_RISK : Effect.NOTE, "the migration from "
+            + "ZooKeeper is " + (migration.phase() == Migration.Phase.DUAL_WRITE ? "in " : "") + MigrationWords.phase(migration)
+            + ": " + MigrationWords.progress(migration), next));
+    }
+
+    private void settings() {
+        List<Entity> small = new ArrayList<>();
+        List<String> refused = new ArrayList<>();
+        Map<String, List<String>> dropped = new TreeMap<>();
+        end.entities(Kind.CONFIG).forEach(config -> {
+            for (int i = 0; i < config.size(); i++) {
+                boolean bad = config.value(i) instanceof Value.Text text && release.refuses(config.attribute(i), text.text());
+                if (bad && config.resource().orElseThrow().isTopic()) {
+                    end.topic(config.resource().get().name()).ifPresent(small::add);
+                    refused.add(config.attribute(i) + "=" + config.value(i) + " of " + config.name());
+                } else if (bad || config.value(i).isGiven() && release.drops(config.attribute(i))) {
+                    dropped.computeIfAbsent(config.attribute(i), key -> new ArrayList<>()).add(config.name());
+                }
+            }
+        });
+        if (!small.isEmpty()) {
+            blocks("Kafka " + release + " does not start with " + Problem.some(refused.stream()), new Step("Raise segment.bytes "
+                + "to " + Release.LEAST_SEGMENT + " with kafka-configs.sh, while the brokers run the old release:",
+                ClusterCommands.set(small, "segment.bytes=" + Release.LEAST_SEGMENT)));
+        }
+        analysis.settings().forEach((id, file) -> file.values().forEach((key, value) -> {
+            if (release.refuses(key, value)) {
+                blocks("Kafka " + release + " does not start with " + key + "=" + value + " in the settings of node " + id,
+                    Step.say("Set " + key + "=" + Release.LEAST_SEGMENT + " in its settings."));
+            } else if (asked && release.drops(key)) {
+                dropped.computeIfAbsent(key, name -> new ArrayList<>()).add("the settings of node " + id);
+            }
+        }));
+        if (!dropped.isEmpty() && registrations().anyMatch(node -> supported(node) < levelOf(Release.FOUR).orElseThrow())) {
+            found.add(Problem.ofCluster(RULE, Effect.NOTE, "Kafka " + release + " drops "
+                + English.and(dropped.entrySet().stream()
+                .map(key -> key.getKey() + " (" + Problem.some(key.getValue().stream()) + ")").toList()), Step.say("Check that "
+                    + "nothing relies on them. message.timestamp.before.max.ms and message.timestamp.after.max.ms replace "
+                    + "message.timestamp.difference.max.ms.")));
+        }
+    }
+
+    /** Kafka raises metadata.version only if every registration supports it, fenced or not. */
+    private void formerBroker(Entity broker) {
+        int id = broker.nodeId();
+        Origin fenced = broker.origin(Brokers.FENCED).orElseThrow();
+        long outlived = end.entities(Kind.BROKER).filter(other -> other != broker).mapToLong(other ->
+            Brokers.TRUE.equals(other.value(Brokers.FENCED)) ? other.origin(Brokers.FENCED).orElseThrow().timestamp()
+                : analysis.last().timestamp()).max().orElse(fenced.timestamp()) - fenced.timestamp();
+        if (outlived <= 0 && !fenced.checkpoint()) {
+            return;
+        }
+        int own = registrations().filter(one -> !one.controller() && one.node() == id).mapToInt(UpgradeChecks::supported).max()
+            .orElse(Integer.MAX_VALUE);
+        int others = registrations().filter(one -> !one.controller()).mapToInt(UpgradeChecks::supported).max().orElse(0);
+        if (own >= (asked ? target() : others)) {
+            return;
+        }
+        boolean needed = end.entities(Kind.PARTITION).anyMatch(partition -> partition.partitionState().replicas().has(id));
+        boolean othersRun = end.entities(Kind.BROKER).anyMatch(other -> Brokers.FALSE.equals(other.value(Brokers.FENCED)));
+        if (outlived >= (needed ? LONG_GONE_MS : RESTART_MS) || othersRun && (asked || fenced.checkpoint() && !needed)) {
+            blocks("broker " + id + " blocks the upgrade: it has been gone since " + (fenced.checkpoint() ? "before " : "")
+                + TimeWords.second(fenced.timestamp()) + ", and its registration allows no metadata.version above "
+                + MetadataVersions.shown(own), new Step("Start it on the new release. If it is gone for good, "
+                    + (needed ? "reassign its partitions and then " : "") + "run kafka-cluster.sh unregister --id " + id + ":",
+                    ClusterCommands.unregister(analysis.cluster().clusterIds().stream().findFirst().orElse(""), id)));
+        }
+    }
+
+    private void formerControllers() {
+        Optional<VoterSet> voters = analysis.cluster().main().orElseThrow().spans().stream().reduce((first, last) -> last)
+            .flatMap(VoterSpan::voters);
+        registrations().filter(node -> node.controller() && supported(node) < target()
+            && voters.filter(set -> !set.hasId(node.node())).isPresent()).forEach(node -> blocks(node.subject()
+                + " is not a voter, and its registration allows no metadata.version above "
+                + MetadataVersions.shown(supported(node)),
+                Step.say("Start a controller with that node id once on the new release, "
+                    + "as an observer, so that it registers again.")));
+    }
+}

@@ -1,0 +1,2 @@
+/** Facts about moving a cluster on: the migration from ZooKeeper, and what releases of Kafka accept. */
+package kraftaudit.audit.upgrades;

@@ -1,0 +1,66 @@
+package kraftaudit.audit.words;
+
+import java.util.List;
+import java.util.OptionalLong;
+import kraftaudit.audit.English;
+import kraftaudit.audit.replicas.MessageLoss;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.reader.node.MessageCount;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+
+/** What the partition folders show about lost messages. Clauses have no full stop. */
+public final class LossWords {
+    private LossWords() {
+    }
+
+    /** What the unclean elections of an incident cost. */
+    public static String of(Incident incident, Replicas replicas) {
+        List<MessageLoss> losses = incident.of(Episode.Type.UNCLEAN_ELECTION).stream().map(replicas::loss).toList();
+        return replicas.areExamined() ? of(losses) : "how many messages were lost is unknown without the partition folders";
+    }
+
+    /** The sum of some losses, and which copies still have the messages. */
+    public static String of(List<MessageLoss> losses) {
+        long least = losses.stream().mapToLong(MessageLoss::atLeast).sum();
+        List<MessageLoss> open = losses.stream().filter(loss -> loss.atMost().isEmpty()).toList();
+        OptionalLong most = open.isEmpty() ? OptionalLong.of(losses.stream().mapToLong(loss -> loss.atMost().getAsLong()).sum())
+            : OptionalLong.empty();
+        if (most.orElse(1) == 0) {
+            return "no committed message was lost";
+        }
+        List<String> holders = losses.stream().flatMap(loss -> loss.holder().stream())
+            .map(holder -> holder.disk().orElseThrow().label()).distinct().sorted().toList();
+        String held = holders.isEmpty() ? "" : " (still in " + English.and(holders) + ")";
+        if (least > 0 || most.isPresent()) {
+            return "the new leader" + (losses.size() == 1 ? " lacks " : "s lack ") + count(least, most) + held;
+        }
+        return open.stream().allMatch(loss -> loss.evidence() == MessageLoss.Evidence.OVERWRITTEN)
+            ? "the files no longer tell how many messages were lost, since the former leader has truncated its log"
+            : "how many messages were lost is unknown without the segments of the former and the new leader";
+    }
+
+    /** Such as {@code at least 34 and at most 48 committed messages}. */
+    public static String count(long least, OptionalLong most) {
+        String messages = Names.count(most.orElse(least), "committed message");
+        if (most.isEmpty()) {
+            return least == 0 ? "an unknown number of committed messages" : "at least " + messages;
+        }
+        return least == most.getAsLong() ? messages : (least == 0 ? "" : "at least " + Names.number(least) + " and ") + "at most "
+            + messages;
+    }
+
+    /** The offsets, how many messages they are, and their times. */
+    public static String of(Replica.Discard discard) {
+        MessageCount messages = discard.messages();
+        String offsets = "offsets " + discard.from() + " to " + (discard.end() - 1);
+        if (messages.all().isEmpty() && messages.committed() == 0) {
+            return offsets + " or further" + (discard.losesCommitted() ? ", committed at least up to "
+                + (discard.highWatermark() - 1) : "");
+        }
+        return offsets + ": " + count(messages.committed(), messages.all())
+            + (TimeWords.isTime(messages.firstTime()) && TimeWords.isTime(messages.lastTime())
+                ? " from " + TimeWords.period(messages.firstTime(), messages.lastTime()) : "");
+    }
+}

@@ -1,0 +1,102 @@
+package kraftaudit.audit.rules;
+
+import java.util.List;
+import java.util.Map;
+import kraftaudit.audit.WrittenCapture;
+import kraftaudit.written.Batches;
+import kraftaudit.written.DataValues;
+import kraftaudit.written.NodeDirectory;
+import kraftaudit.written.NodeFiles;
+import kraftaudit.written.WrittenLog;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.kafka.common.metadata.RegisterBrokerRecord;
+import org.apache.kafka.common.metadata.ZkMigrationStateRecord;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** Mutants for the N rules: a stopped node that is controller and broker, and has the only replica of orders-0. */
+final class StartMutants {
+    private static final Uuid TOPIC = new Uuid(7, 7);
+    private static final String SEGMENT = "orders-0/" + NodeFiles.segmentName(0);
+    private static final String ID = "orders-0/partition.metadata";
+    private static final String SETTINGS = "node.id=1\nprocess.roles=broker,controller\nlog.dirs=/data\n"
+        + "controller.quorum.bootstrap.servers=quorum:9093\n";
+    private static final String LOG = "static 1; lead 1 + kraft 1 + voters 1; begin + mv 21 + end; broker 1 epoch 6; "
+        + "unfence 1 epoch 6; " + WrittenCapture.record(DataValues.topic("orders", TOPIC)) + "; " + partition(0, 1, List.of(1));
+
+    static final List<Mutant> ALL = List.of(
+        mutant("N01", "another node id in the settings", settings("node.id=2")),
+        mutant("N02", "a controller that is not among its voters", settings("controller.quorum.voters=2@quorum:9093")),
+        mutant("N03", "a change of an unknown topic", node(record(new PartitionChangeRecord().setTopicId(new Uuid(8, 8))))),
+        mutant("N04", "a backup in the log directory", node("").file("backup/notes", new byte[1])),
+        new Mutant("N04", "a read-only checkpoint on Windows", readOnly(""), readOnly("log.dirs=C:/data")),
+        mutant("N05", "no partition.metadata", node("").without(ID)),
+        mutant("N06", "the only replica is empty", node("").file(SEGMENT, new byte[0])),
+        mutant("N07", "a topic that the log never had", node("").file("old-0/partition.metadata", topicId(new Uuid(8, 8)))
+            .file("old-0/" + NodeFiles.segmentName(0), messages())),
+        mutant("N08", "bytes after the last batch", node("").file(SEGMENT, Batches.join(messages(), new byte[9]))),
+        new Mutant("N09", "two brokers at one address", brokers("b", "c"), brokers("b", "b")),
+        new Mutant("N09", "a broker at localhost", brokers("b", "c"), brokers("localhost", "c")),
+        mutant("N09", "0.0.0.0 is advertised", settings("listeners=PLAINTEXT://0.0.0.0:9092")),
+        new Mutant("N10", "not finalised", migration(3), migration(1)),
+        mutant("N11", "small segments", settings("log.segment.bytes=1000")));
+
+    private StartMutants() {
+    }
+
+    private static Mutant mutant(String rule, String name, NodeDirectory disturbed) {
+        return new Mutant(rule, name, WrittenCapture.of(node("")), WrittenCapture.of(disturbed));
+    }
+
+    private static String record(ApiMessage message) {
+        return WrittenCapture.record(DataValues.of(message, 0)) + "; ";
+    }
+
+    private static String partition(int number, int leader, List<Integer> replicas) {
+        return record(new PartitionRecord().setTopicId(TOPIC).setPartitionId(number).setReplicas(replicas).setIsr(List.of(leader))
+            .setLeader(leader));
+    }
+
+    private static byte[] topicId(Uuid id) {
+        return NodeFiles.utf8("version: 0\ntopic_id: " + id);
+    }
+
+    private static byte[] messages() {
+        return Batches.data(0, 0, WrittenLog.START, new byte[1], new byte[1]);
+    }
+
+    private static NodeDirectory node(String more) {
+        return WrittenCapture.node(WrittenLog.of(LOG + more + "noop 3"), 1, 1).file("server.properties", NodeFiles.utf8(SETTINGS))
+            .file(".kafka_cleanshutdown", NodeFiles.cleanShutdown(6)).file(ID, topicId(TOPIC)).file(SEGMENT, messages())
+            .file("orders-0/leader-epoch-checkpoint", NodeFiles.utf8("0\n1\n0 0\n"))
+            .file("replication-offset-checkpoint", NodeFiles.utf8("0\n1\norders 0 2\n"));
+    }
+
+    private static NodeDirectory settings(String line) {
+        return node("").file("server.properties", NodeFiles.utf8(SETTINGS + line));
+    }
+
+    private static WrittenCapture readOnly(String setting) {
+        String name = "00000000000000000000-0000000000.checkpoint";
+        return WrittenCapture.of(Map.of("node1", settings(setting).inLog(name + ".deleted", WrittenCapture.zero(1))))
+            .whileRead(folder -> folder.resolve("node1/__cluster_metadata-0/" + name + ".deleted").toFile().setReadOnly());
+    }
+
+    private static WrittenCapture migration(int state) {
+        return WrittenCapture.of(node(record(new ZkMigrationStateRecord().setZkMigrationState((byte) state))));
+    }
+
+    private static WrittenCapture brokers(String... hosts) {
+        StringBuilder log = new StringBuilder();
+        for (int i = 0; i < hosts.length; i++) {
+            RegisterBrokerRecord broker = new RegisterBrokerRecord().setBrokerId(2 + i).setBrokerEpoch(10 + i).setFenced(false);
+            broker.endPoints().add(new RegisterBrokerRecord.BrokerEndpoint().setName("PLAINTEXT").setHost(hosts[i])
+                .setPort(9092));
+            broker.features().add(new RegisterBrokerRecord.BrokerFeature().setName("metadata.version")
+                .setMinSupportedVersion((short) 7).setMaxSupportedVersion((short) 33));
+            log.append(record(broker));
+        }
+        return WrittenCapture.of(node(log + partition(1, 2, List.of(2, 3))));
+    }
+}
