@@ -64,7 +64,8 @@ final class PartitionsCommand extends CaptureCommand {
             ChosenPartitions chosen = ChosenPartitions.of(capture.analysis(cluster).orThrow(), wanted);
             if (format.format() == FormatOption.Format.TEXT) {
                 PartitionsText.write(clusters.isEmpty() ? page : page.blank(), chosen, details);
-            } else {
+            } else if (chosen.analysis().replicas().areExamined()) {
+                // Otherwise every row says that it was not copied.
                 tellOfMissing(chosen.limits());
             }
             clusters.add(chosen);

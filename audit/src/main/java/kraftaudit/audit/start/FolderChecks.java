@@ -42,8 +42,15 @@ final class FolderChecks {
             .best(other -> other.broker() == one.broker() && other.why() == Why.TWICE).orElseThrow());
         if (!worse.isEmpty()) {
             found.add(Problem.of("N04", Effect.REFUSES, node, "two of its log directories hold " + BrokerRows.names(worse),
-                DiskCommands.forEach(node, worse, "Keep the folder with the later end, and move the other away",
-                    (commands, one) -> commands.moveOut(one.folderName()))));
+                DiskCommands.forEach(node, rows.with(Why.TWICE), "Keep the folder with the later end, and move the other away. "
+                    + "The kept one needs new indexes: after a failed start, its time index makes retention delete the messages",
+                    (commands, one) -> {
+                        if (worse.contains(one)) {
+                            commands.moveOut(one.folderName());
+                        } else {
+                            commands.moveIndexesOut(one.folderName());
+                        }
+                    })));
         }
     }
 
@@ -69,11 +76,10 @@ final class FolderChecks {
                 commands.moveOut(replica.folderName() + "/" + flaw.file());
                 if (flaw.file().equals(BrokerRows.TOPIC_ID)) {
                     rows.writeTopicId(commands, replica);
-                } else {
-                    // Without its indexes, Kafka reads a log again and rebuilds the leader epochs.
-                    commands.moveIndexesOut(replica.folderName());
                 }
             });
+            // Without its indexes, Kafka reads a log again and rebuilds the leader epochs.
+            commands.moveIndexesOut(replica.folderName());
         }
         if (!files.isEmpty()) {
             boolean vital = disk.hasMetadataLog() || node.whole() && node.node().disks().stream().filter(Disk::servedBroker)

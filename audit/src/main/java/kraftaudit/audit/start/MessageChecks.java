@@ -20,6 +20,7 @@ import kraftaudit.audit.start.Problem.Step;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.MessageCount;
+import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Entity;
@@ -157,6 +158,8 @@ final class MessageChecks {
         }
         if (!spare.folderName().equals(spare.partition())) {
             commands.moveIndexesOut(spare.folderName()).rename(spare.folderName(), spare.partition());
+        } else if (spare.folder().orElseThrow().has(PartitionFolder.Flaw.Type.UNTRIMMED_INDEX)) {
+            commands.moveIndexesOut(spare.folderName());
         }
     }
 

@@ -30,6 +30,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
@@ -78,7 +79,9 @@ final class QuorumChecks {
                 + " lists " + English.and(configured) + ", but the quorum consists of " + English.and(known)
                 + (settings.isController() ? ", so a leader without the metadata can be elected" : ""), fix));
         }
-        return ports(analysis, settings).map(wrong -> Problem.of("N09", Effect.BROKEN, node, wrong, fix));
+        // A port can be forwarded, which a broker that is online proves.
+        return ports(analysis, settings).filter(wrong -> !node.changing() || node.phase() != Broker.Phase.ONLINE)
+            .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
     }
 
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */

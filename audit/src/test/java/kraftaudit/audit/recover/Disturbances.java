@@ -10,6 +10,7 @@ final class Disturbances {
     private static final List<Integer> ONLY = List.of(13);
     private static final List<Integer> FOLLOWER = List.of(10, 13);
     private static final String MARK = ".0123456789abcdef0123456789abcdef-";
+    private static final String IMPATIENT = "echo initial.broker.registration.timeout.ms=3000 >>$CONFIG; ";
     private static final String GONE = "rm -r $F";
     private static final String ZEROS = "truncate -s 10485756 $F/*.timeindex";
 
@@ -56,7 +57,9 @@ final class Disturbances {
         new Way("bad-epochs", List.of(16), true, "echo x >>$F/leader-epoch-checkpoint; [ $O = more ] || mv $F data/"),
         new Way("bad-id", List.of(17), true, ": >$F/partition.metadata; [ $O = more ] || mv $F data/"),
         new Way("bad-offsets", List.of(18), true, "head -c 9 /dev/zero >data/recovery-point-offset-checkpoint"),
-        new Way("bad-quorum-state", List.of(19), true, ": >data/__cluster_metadata-0/quorum-state"));
+        new Way("bad-quorum-state", List.of(19), true, ": >data/__cluster_metadata-0/quorum-state"),
+        new Way("other-cluster", List.of(20), true, IMPATIENT + "sed -i s/cluster.id=.*/cluster.id=" + new Uuid(9, 9)
+            + "/ */meta.properties"));
 
     /** Kafka refuses these before it opens anything, so one broker can have one after the other. */
     static final List<String> REFUSED = List.of(

@@ -47,7 +47,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class StartCampaign {
     private static final Path TOOLS = Path.of("samples/harness/Tools.java");
     private static final Pattern SETTING = Pattern.compile("Set ([a-z.]+)=(\\S+) in its settings(?:, without (\\S+)\\.)?");
-    private static final int GHOST = 20;
+    private static final int GHOST = 21;
 
     private final RealCluster cluster;
     private final Path work;
@@ -76,6 +76,7 @@ final class StartCampaign {
             campaign.prepare(upgrades);
             campaign.refusals();
             campaign.folders();
+            campaign.removedDisk();
             campaign.fatalStarts();
         }
         // The nodes that died hold their locks until their process ends.
@@ -194,7 +195,7 @@ final class StartCampaign {
         Stream.concat(Disturbances.OF_FOLDERS.stream(), Disturbances.FATAL.stream()).filter(Way::fixable)
             .forEach(way -> topics.put("fixed-" + way.name(), way.replicas()));
         topics.putAll(Map.of("rescued", Disturbances.LAST_LEADER, "fixed-identity", List.of(11), "fixed-tiny", List.of(10),
-            "fixed-torn", List.of(13)));
+            "fixed-torn", List.of(13), "fixed-disk", List.of(14)));
         Map<Integer, String> roles = new TreeMap<>(Map.of(1, "controller"));
         IntStream.range(10, upgrades ? GHOST + 1 : GHOST).forEach(id -> roles.put(id, "broker"));
         cluster.withSeveralDirectories(Map.of("log.segment.delete.delay.ms", "500", "log.index.interval.bytes", "100",
@@ -269,7 +270,7 @@ final class StartCampaign {
         }
         follow(10, ask("--topic=advised").path("offline"));
         Disturbances.apply(cluster, 13, "rescued", "rm -r $F");
-        Disturbances.apply(cluster, 13, "fixed-torn", "echo torn >>$F/00000000000000000000.log");
+        Disturbances.apply(cluster, 13, "fixed-torn", "echo torn | tee -a more/cleaner-offset-checkpoint $F/*.log");
         for (Way way : Disturbances.OF_FOLDERS.stream().filter(Way::fixable).toList()) {
             Disturbances.apply(cluster, 13, "fixed-" + way.name(), way.commands());
         }
@@ -309,6 +310,20 @@ final class StartCampaign {
         }
     }
 
+    /** Broker 14 has a partition on each of its disks, and runs once without the second. */
+    private void removedDisk() throws Exception {
+        cluster.run(14, "echo log.dirs=$DATA >>$CONFIG; mv $DATA/../more " + work.resolveSibling("disk"));
+        check(result(14, ask()).equals("DO_NOT_START"), "broker 14 should not start without its disk");
+        cluster.start(14);
+        awaitBrokers(5);
+        cluster.stop(14);
+        JsonNode answer = ask();
+        check(result(14, answer).equals("DO_NOT_START"), "broker 14 has made an empty folder");
+        fix(14, answer);
+        cluster.run(14, "mv " + work.resolveSibling("disk") + " $DATA/../more");
+        cluster.configure(14);
+    }
+
     private void fatalStarts() throws Exception {
         for (Way way : Disturbances.FATAL) {
             cluster.stop(way.replicas().get(0));
@@ -330,6 +345,7 @@ final class StartCampaign {
         JsonNode answer = ask("--stopped");
         for (Way way : Disturbances.FATAL) {
             fix(way.replicas().get(0), answer);
+            cluster.configure(way.replicas().get(0));
         }
         cluster.start(1);
         for (int broker = 10; broker < GHOST; broker++) {
