@@ -55,8 +55,8 @@ public final class PartitionFolders {
 
     private static void write(Path folder, int count) throws IOException {
         Uuid topic = new Uuid(7, 7);
-        StringBuilder log = new StringBuilder("static 1; lead 1 + kraft 1 + voters 1; begin + mv 21 + end; broker 1 epoch 6; "
-            + "unfence 1 epoch 6; " + WrittenCapture.record(DataValues.topic("orders", topic)));
+        StringBuilder log = new StringBuilder("static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; begin + mv 21 + end; "
+            + "broker 1 epoch 6; unfence 1 epoch 6; " + WrittenCapture.record(DataValues.topic("orders", topic)));
         StringBuilder offsets = new StringBuilder("0\n" + count + "\n");
         for (int i = 0; i < count; i++) {
             log.append(i % 20 == 0 ? "; " : " + ").append(WrittenCapture.record(DataValues.of(new PartitionRecord()

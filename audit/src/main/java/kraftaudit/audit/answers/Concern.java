@@ -48,7 +48,8 @@ record Concern(Level level, Supplier<String> words) {
     /** The problems of nodes. Of those that forbid a start, the worst is told, and the other nodes are named. */
     static List<Concern> of(NextStart start) {
         List<Problem> problems = start.problems().stream()
-            .filter(problem -> problem.effect() != Problem.Effect.NOTE && problem.rule().startsWith(Family.N.name())).toList();
+            .filter(problem -> (problem.effect() != Problem.Effect.NOTE || problem.node() < 0)
+                && problem.rule().startsWith(Family.N.name())).toList();
         List<Concern> concerns = new ArrayList<>();
         problems.stream().filter(problem -> problem.effect().forbidsStart()).findFirst().ifPresent(worst -> {
             List<String> others = start.nodes().stream().filter(node -> node.id() != worst.node()
@@ -61,6 +62,7 @@ record Concern(Level level, Supplier<String> words) {
             Level level = switch (problem.effect()) {
                 case LOST -> Level.LOST;
                 case REFUSES, BROKEN -> Level.DOWN;
+                case NOTE -> Level.OVER;
                 default -> Level.AT_RISK;
             };
             concerns.add(new Concern(level, () -> IncidentWords.sentence(start.words(problem))));

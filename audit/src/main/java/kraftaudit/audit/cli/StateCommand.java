@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.MissingLog;
@@ -20,6 +21,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.audit.words.MigrationWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Change;
@@ -70,7 +72,7 @@ final class StateCommand extends CaptureCommand {
                     wanted.wanted().needsPartitions())) {
                     KnownMoment moment = KnownMoment.of(cluster, at);
                     fold.advance(moment.highWatermark(), Change.Listener.NONE);
-                    write(cluster, fold, moment, out, rows);
+                    write(capture.analysis(cluster), fold, moment, out, rows);
                 }
             }
         }
@@ -78,7 +80,9 @@ final class StateCommand extends CaptureCommand {
         return ExitCode.NOTHING;
     }
 
-    private void write(CaptureHistory cluster, StateFold fold, KnownMoment moment, PrintWriter out, Rows rows) {
+    private void write(Analysis analysis, StateFold fold, KnownMoment moment, PrintWriter out, Rows rows) {
+        CaptureHistory cluster = analysis.cluster();
+        boolean inZooKeeper = Migration.of(fold.state(), analysis.nodes()).filter(Migration::isBeforeImport).isPresent();
         OptionalLong time = moment.time();
         OptionalLong behind = time.isEmpty() ? time : OptionalLong.of(time.getAsLong() + 1);
         String copies = cluster.main().map(main -> String.join(", ", main.copies())).orElse("");
@@ -86,7 +90,8 @@ final class StateCommand extends CaptureCommand {
             MissingLog.split(cluster, "this is the state of " + copies + "; give only the others to see theirs.").stream(),
             moment.instead().stream(), MissingLog.outside(cluster, OptionalLong.empty(), behind).stream(),
             MissingLog.sentences(cluster, 0, fold.position()).stream(),
-            MissingLog.doubted(fold.state()).stream()).flatMap(some -> some).toList();
+            inZooKeeper ? Stream.of(MigrationWords.STILL_IN_ZOOKEEPER) : MissingLog.doubted(fold.state()).stream())
+                .flatMap(some -> some).toList();
         Wanted shown = wanted.wanted();
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(missing);
@@ -100,7 +105,7 @@ final class StateCommand extends CaptureCommand {
         out.print(page);
         if (!new StateText(cluster, out::print, output().style(), details).write(fold.state(), shown)) {
             Page nothing = new Page(output().style()).line(0, 2, fold.isComplete()
-                && !Migration.isStillInZooKeeper(fold.state())
+                && !inZooKeeper
                 ? "Nothing there matches these options." : "Nothing that is known there matches these options.");
             NothingFits.sentences(fold, shown).forEach(sentence -> nothing.line(0, 2, sentence));
             out.print(nothing);

@@ -100,7 +100,7 @@ final class AddressChecks {
             .flatMap(node -> node.endpoints().stream()).anyMatch(address -> !LOOPBACK.matcher(address.toString()).matches());
     }
 
-    /** The ISRs have to confirm it, since a shared address can be a load balancer for clients. */
+    /** Unless brokers have no other address, the ISRs have to confirm it: a shared address can be a load balancer for clients. */
     private static Optional<Problem> dead(Analysis analysis, ClusterState end, List<Entity> brokers, String address) {
         List<Integer> ids = brokers.stream().map(Entity::nodeId).toList();
         Set<Integer> running = end.entities(Kind.BROKER).filter(one -> until(one) == Long.MAX_VALUE).map(Entity::nodeId)
@@ -109,14 +109,17 @@ final class AddressChecks {
             ids.contains(state.leader()) && state.replicas().stream().filter(running::contains).count() > 1).toList();
         // The ISR of an idle partition need not shrink.
         long alone = led.stream().filter(state -> state.isrCount() == 1).count();
-        if (alone * 2 <= led.size()) {
+        boolean twins = brokers.size() > 1 && running.containsAll(ids)
+            && brokers.stream().map(AddressChecks::listeners).distinct().count() == 1;
+        if (!twins && alone * 2 <= led.size()) {
             return Optional.empty();
         }
         List<Origin> times = brokers.stream().map(AddressChecks::since).sorted(Comparator.comparingLong(Origin::offset)).toList();
         Origin since = times.get(times.size() > 1 && listeners(brokers.get(0)).equals(listeners(brokers.get(1))) ? 1 : 0);
         return Optional.of(Problem.ofCluster("N09", Effect.BROKEN, "replication is dead: " + Names.nodes("broker", ids)
             + " registered " + address + " (" + (since.checkpoint() ? "before" : "since") + " offset " + since.offset() + ", "
-            + TimeWords.second(since.timestamp()) + "), and only the leader is in sync in " + Names.count(alone, "partition"),
+            + TimeWords.second(since.timestamp()) + ")"
+            + (alone == 0 ? "" : ", and only the leader is in sync in " + Names.count(alone, "partition")),
             FIX)
             .at(Where.copy(analysis.cluster().main().orElseThrow().copies().get(0)).atOffset(since.offset())));
     }

@@ -167,7 +167,7 @@ final class MessageChecks {
     private void hasSetAside() {
         List<Replica> aside = rows.where(one -> (one.why() == Why.ALREADY_STRAY || one.why() == Why.NOT_ASSIGNED
             || one.why() == Why.MARKED_DELETED) && one.discard().filter(cut -> cut.losesCommitted() || followsUncleanElection(one)
-                || cut.from() == one.log().start() && !node.changing()).isPresent()
+                || cut.from() == one.log().start()).isPresent()
             && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly));
         add("N06", aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST : Effect.AT_RISK,
             aside, "the leader of " + BrokerRows.names(aside) + " lacks " + count(aside) + ", which remain in "

@@ -125,6 +125,9 @@ final class QuorumChecks {
             .orElse(0);
         analysis.cluster().branches().stream().filter(branch -> branch.copies().contains(copy.id().name()))
             .flatMap(branch -> analysis.unreplayable(branch).stream())
+            // The release that wrote a record under the key of a draft can also read it.
+            .filter(record -> copy.scan().segments().stream().flatMap(segment -> segment.events().stream())
+                .noneMatch(event -> event instanceof Event.Lookalike && event.at().offset() == record.at().offset()))
             .filter(record -> record.at().offset() >= loaded && !record.at().checkpoint()
                 && analysis.cluster().status(record.at().offset(), record.at().epoch()) != Status.LOST).findFirst()
             .ifPresent(record -> found.add(Problem.of("N03", isOnlyBroker(analysis, node) ? Effect.BROKEN : Effect.REFUSES, node,

@@ -125,6 +125,7 @@ class PartitionsTest {
         migration-1-waiting | audit | until the controller has heard from broker 12
         migration-1-waiting | state --kind acl | ZooKeeper still held
         migration-not-enabled | audit | is not enabled
+        migration-not-enabled | state --kind topic | ZooKeeper still held
         migration-2-dual-write | audit --upgrade-to 4.0 | Upgrade to 4.0 BLOCKED
         migration-5-finalised | changes --kind topic | imported from ZooKeeper: topic orders
         migration-5-finalised | audit | Migration finalised

@@ -22,8 +22,9 @@ final class StartMutants {
     private static final String ID = "orders-0/partition.metadata";
     private static final String SETTINGS = "node.id=1\nprocess.roles=broker,controller\nlog.dirs=/data\n"
         + "controller.quorum.bootstrap.servers=quorum:9093\n";
-    private static final String LOG = "static 1; lead 1 + kraft 1 + voters 1; begin + mv 21 + end; broker 1 epoch 6; "
-        + "unfence 1 epoch 6; " + WrittenCapture.record(DataValues.topic("orders", TOPIC)) + "; " + partition(0, 1, List.of(1));
+    private static final String LOG = "static 1 2 3; lead 1 + kraft 1 + voters 1 2 3; begin + mv 21 + end; "
+        + "broker 1 epoch 6; unfence 1 epoch 6; " + WrittenCapture.record(DataValues.topic("orders", TOPIC)) + "; "
+        + partition(0, 1, List.of(1));
 
     static final List<Mutant> ALL = List.of(
         mutant("N01", "another node id in the settings", settings("node.id=2")),
@@ -79,7 +80,7 @@ final class StartMutants {
 
     private static WrittenCapture readOnly(String setting) {
         String name = "00000000000000000000-0000000000.checkpoint";
-        return WrittenCapture.of(Map.of("node1", settings(setting).inLog(name + ".deleted", WrittenCapture.zero(1))))
+        return WrittenCapture.of(Map.of("node1", settings(setting).inLog(name + ".deleted", WrittenCapture.zero(1, 2, 3))))
             .whileRead(folder -> folder.resolve("node1/__cluster_metadata-0/" + name + ".deleted").toFile().setReadOnly());
     }
 
