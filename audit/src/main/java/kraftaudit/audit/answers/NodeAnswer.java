@@ -17,6 +17,7 @@ import kraftaudit.audit.words.Names;
 /** An answer about the nodes: their next start, the migration from ZooKeeper, or an upgrade. */
 public record NodeAnswer(String question, String answer, String reason) implements Answer {
 
+    /** The next start comes first. */
     static List<NodeAnswer> of(Analysis analysis) {
         NextStart start = NextStart.of(analysis);
         return Stream.of(Optional.of(start(start, analysis.replicas().areExamined())),

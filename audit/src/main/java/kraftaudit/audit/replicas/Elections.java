@@ -25,6 +25,10 @@ public final class Elections implements Observer {
     public record Election(Origin at, int epoch, int former) {
     }
 
+    /** Knows no election yet. */
+    public Elections() {
+    }
+
     @Override
     public void decided(Decision decision, ClusterState state) {
         for (PartitionChange change : decision.partitions()) {

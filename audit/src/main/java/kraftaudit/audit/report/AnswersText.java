@@ -151,7 +151,8 @@ public final class AnswersText {
         headline(page, answers);
         for (int i = 0; i < answers.clusters().size(); i++) {
             ClusterAnswers cluster = answers.clusters().get(i);
-            page.heading(heading(answers, i));
+            page.heading(heading(answers, i)
+                + (brief && cluster.overview().start().isBare() ? " (partition folders were not examined)" : ""));
             page.line(2, 4, "Examined " + cluster.overview().examined());
             page.table(2, rows(brief ? cluster.overview().brief() : cluster.all()));
             incidents(page, cluster.overview(), brief ? INCIDENTS : Integer.MAX_VALUE);

@@ -165,6 +165,11 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             ? node + " refuses to start" : node) + ": " + problem.what();
     }
 
+    /** Whether there are neither partition folders nor anything else to tell. */
+    public boolean isBare() {
+        return nodes.stream().allMatch(node -> node.fates().isEmpty() && node.result().compareTo(Result.UNKNOWN) >= 0);
+    }
+
     /** The problems that one rule reports. */
     public List<Problem> of(String rule) {
         return problems.stream().filter(problem -> problem.rule().equals(rule)).toList();

@@ -79,7 +79,7 @@ final class QuorumChecks {
                 + " lists " + English.and(configured) + ", but the quorum consists of " + English.and(known)
                 + (settings.isController() ? ", so a leader without the metadata can be elected" : ""), fix));
         }
-        // A port can be forwarded, which a broker that is online proves.
+        // If the broker is online, the port is forwarded.
         return ports(analysis, settings).filter(wrong -> !node.changing() || node.phase() != Broker.Phase.ONLINE)
             .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
     }

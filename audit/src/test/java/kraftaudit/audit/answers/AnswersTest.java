@@ -58,8 +58,9 @@ class AnswersTest {
     @Test
     void anOutageIsNotCalledSound() throws Exception {
         Answers answers = answers("night-of-trouble");
-        assertEquals("Partition metrics-0 got a leader that was out of sync at 2026-12-17 09:09:29Z, so messages may be lost: "
-            + "brokers 12 and 13 went down without a controlled shutdown. 21 partitions are offline when the log ends, the "
+        assertEquals("Partition metrics-0 got a leader that was out of sync at 2026-12-17 09:09:29Z: "
+            + "brokers 12 and 13 went down without a controlled shutdown. How many messages were lost is unknown without the "
+            + "partition folders. 21 partitions are offline when the log ends, the "
             + "first since 2026-12-17 09:12:18Z, if the last records were committed: brokers 11 and 12 were shut down, broker "
             + "13 went down without a controlled shutdown.", answers.headline());
         assertTrue(answers.clusters().get(0).partitionLeaders().isMissing());

@@ -233,7 +233,7 @@ class CommandLineToolTest {
         assertTrue(run("voters", "--format", "csv", "--csv-raw", node).out().lines().skip(1)
             .allMatch(l -> l.startsWith(id + ",")));
         assertTrue(run("voters", "--format", "json", node).out().contains("\"clusterId\" : \"" + id + "\""));
-        assertTrue(run("audit", node).out().contains("Cluster " + id + "\n"));
+        assertTrue(run("audit", node).out().contains("Cluster " + id + " ("));
         assertEquals(0, run("audit", node).code(), run("audit", node).out());
     }
 

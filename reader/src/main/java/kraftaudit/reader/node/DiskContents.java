@@ -106,8 +106,8 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
 
     private static void take(FolderReading reading, String word, String rest) {
         switch (word) {
-            case FolderReading.TOPIC_ID, FolderReading.EPOCHS ->
-                reading.small(word, rest.replace('|', '\n').getBytes(StandardCharsets.UTF_8));
+            case FolderReading.TOPIC_ID, FolderReading.EPOCHS -> reading.small(word,
+                rest.replace('|', '\n').getBytes(StandardCharsets.UTF_8));
             case "file" -> reading.listed(rest.split(" ")[1], Long.parseLong(rest.split(" ")[0]));
             case "unread" -> reading.unread(rest);
             default -> {
