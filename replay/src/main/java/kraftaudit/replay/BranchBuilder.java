@@ -31,7 +31,7 @@ final class BranchBuilder {
         bare.sort(Comparator.<Branch>comparingInt(b -> b.proofs().stream().mapToInt(p -> p.epoch().orElse(-1)).max().orElse(-1))
             .reversed()
             .thenComparing(Comparator.comparingLong(Branch::provenEnd).reversed()));
-        if (!conflict && bare.size() > 1 && series.hasSeveralTimes()) {
+        if (!conflict && bare.size() > 1 && (series.hasSeveralTimes() || series.hasSeveralDates())) {
             joinAcrossGaps(bare, copies, options);
         }
         CaptureHistory half = new CaptureHistory(clusterIds, copies, bare, others, conflict, tiedByIdOnly, options);

@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftaudit.reader.event.Place;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** Collects all proofs from the files of a cluster, whatever branch they are for. */
@@ -49,10 +51,17 @@ final class ProofFinder {
 
     /** What a quorum could no longer lose at one time stays committed, whatever its voters are and hold at another. */
     private static List<Proof> ofEachCapture(List<CopyHistory> copies, List<BranchRecords> branches, ReplayOptions options) {
-        ReplayOptions own = new ReplayOptions(options.stopped(), Optional.empty(), options.staticVoters());
         return branches.isEmpty() ? List.of() : new Series(copies).captures().stream()
-            .flatMap(capture -> proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()), own).stream())
+            .flatMap(capture -> proofs(capture, BranchFinder.of(capture, branches.get(0).clusterIdKey()),
+                new ReplayOptions(options.stopped() && capture.stream().noneMatch(ProofFinder::wasRunning), Optional.empty(),
+                    options.staticVoters())).stream())
             .filter(proof -> !proof.kind().exposed()).toList();
+    }
+
+    /** Daily captures of running nodes can lie beside the one that was taken after they stopped. */
+    private static boolean wasRunning(CopyHistory copy) {
+        return copy.scan().copyNotes().flatMap(FileReading::value).filter(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING)
+            .isPresent();
     }
 
     static List<Proof> with(List<Proof> proofs, List<Proof> more) {

@@ -49,6 +49,17 @@ public final class Series {
             .filter(names -> names.stream().anyMatch(earlier::contains)).forEach(past::addAll);
     }
 
+    /** Whether a short name such as {@code node1@2026-10-01} fits a folder, for those who have not replayed the capture. */
+    public static boolean isShortName(String name, String node, String label) {
+        return Stream.of(Labels.date(label).stream(), Labels.stamp(label).stream(), Stream.of(label.split("/")))
+            .flatMap(tags -> tags).anyMatch(tag -> name.equals(node + "@" + tag));
+    }
+
+    /** Whether the folders have different dates, even if no node was copied twice. */
+    boolean hasSeveralDates() {
+        return copies.stream().flatMap(copy -> Labels.date(copy.id().label()).stream()).distinct().count() > 1;
+    }
+
     /** Whether some node was copied at several times. */
     public boolean hasSeveralTimes() {
         return !earlier.isEmpty();

@@ -126,11 +126,14 @@ public final class CompareText {
         List<String> same = new ArrayList<>(List.of(longest));
         List<PairOfCopies> shorter = new ArrayList<>();
         List<String> apart = new ArrayList<>();
+        int earlier = 0;
         for (PairOfCopies pair : comparison.pairs()) {
             boolean involved = pair.one().equals(longest) && branch.copies().contains(pair.other())
                 || pair.other().equals(longest) && branch.copies().contains(pair.one());
             String other = pair.one().equals(longest) ? pair.other() : pair.one();
-            if (involved && pair.relation() == PairOfCopies.Relation.SAME_END) {
+            if (involved && !cluster.series().isCurrent(other)) {
+                earlier++;
+            } else if (involved && pair.relation() == PairOfCopies.Relation.SAME_END) {
                 same.add(other);
             } else if (involved && pair.relation() == PairOfCopies.Relation.NOTHING_SHARED) {
                 apart.add(other);
@@ -149,6 +152,9 @@ public final class CompareText {
                 + (pair.aheadMs().isPresent() ? " and " + ProofText.seconds(pair.aheadMs().getAsLong()) + " earlier" : "")
                 + (cluster.options().stopped() ? "" : "; it was copied earlier, or its node was behind"));
         });
+        if (earlier > 0) {
+            page.line(2, 6, "the history of " + longest + " includes " + English.count(earlier, "earlier copy"));
+        }
         List<String> bare = branch.copies().stream()
             .filter(name -> cluster.copy(name).filter(copy -> copy.held().isEmpty()).isPresent()).sorted().toList();
         apart.removeAll(bare);

@@ -9,6 +9,8 @@ import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Series;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -25,7 +27,7 @@ final class RecoveryText {
             return;
         }
         Recovery.Ranked best = recovery.best().get();
-        page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 6, recommended(recovery, best)
+        page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 6, recommended(recovery, best, comparison.cluster().series())
             + (recovery.equals().isEmpty() ? "" : "; as good: " + String.join(", ", recovery.equals())));
         proven(page, recovery, best);
         voters(page, recovery);
@@ -42,17 +44,18 @@ final class RecoveryText {
             + best.lastEpoch() + " of "
             + best.copy() + "; the epoch decides first, as in a vote"));
         page.blank();
-        ranking(page, recovery, comparison.cluster().conflict());
+        ranking(page, recovery, comparison.cluster());
     }
 
-    private static String recommended(Recovery recovery, Recovery.Ranked best) {
+    private static String recommended(Recovery recovery, Recovery.Ranked best, Series series) {
         boolean first = recovery.ranking().get(0).copy().equals(best.copy());
         Recovery.Ranked ahead = recovery.ranking().get(0);
         String why = first ? ": last epoch " + best.lastEpoch() + ", log end " + best.endOffset()
             + "; no copy has a later epoch, or a longer log in that epoch"
             : ": last epoch " + best.lastEpoch() + ", log end " + best.endOffset() + "; " + ahead.copy() + " is ahead of it at ("
             + ahead.lastEpoch() + ", "
-                + ahead.endOffset() + ") but " + (ahead.holdsProven() ? "its node is not a voter" : "lacks proven records");
+                + ahead.endOffset() + ") but " + (!series.isCurrent(ahead.copy()) ? "is from an earlier capture"
+                    : ahead.holdsProven() ? "its node is not a voter" : "lacks proven records");
         return best.role() == Recovery.Role.OBSERVER
             ? why + ". Its node is not a controller; `kraft-audit recover` writes log directories for controllers from it" : why;
     }
@@ -123,13 +126,16 @@ final class RecoveryText {
 
     // ---- the ranking ----
 
-    private static void ranking(Page page, Recovery recovery, boolean conflict) {
+    private static void ranking(Page page, Recovery recovery, CaptureHistory cluster) {
+        boolean all = cluster.conflict() || !cluster.series().isCurrent(recovery.recommended().orElseThrow());
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("copy", "node is", "last epoch", "log end", "recovering from it would lose"));
-        recovery.ranking().forEach(copy -> rows.add(
+        recovery.ranking().stream().filter(copy -> all || cluster.series().isCurrent(copy.copy())).forEach(copy -> rows.add(
             List.of(copy.copy(), role(copy.role()), copy.lastEpoch() < 0 ? "none" : Integer.toString(copy.lastEpoch()),
-            Long.toString(copy.endOffset()), loss(copy, conflict))));
+            Long.toString(copy.endOffset()), loss(copy, cluster.conflict()))));
         page.table(2, rows);
+        Words.earlierCopies(cluster).filter(earlier -> !all)
+            .ifPresent(earlier -> page.line(2, 6, "not listed: " + earlier + "; --format csv ranks all"));
     }
 
     private static String role(Recovery.Role role) {

@@ -13,6 +13,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.replay.Series;
 
 /**
  * A place in a capture, found with a {@link Locator}.
@@ -49,7 +50,8 @@ public record Look(List<LogDirectory> directories, String file, OptionalLong off
             String byNode = byNode(directory);
             String byBoth = byNode + "@" + directory.label();
             names.add(byNode.equals(directory.label()) ? byNode : byBoth);
-            if (locator.copy().isEmpty() || List.of(directory.label(), byNode, byBoth).contains(locator.copy())) {
+            if (locator.copy().isEmpty() || List.of(directory.label(), byNode, byBoth).contains(locator.copy())
+                || Series.isShortName(locator.copy(), byNode, directory.label())) {
                 found.add(directory);
             }
         }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.access.AccessRow;
 import kraftaudit.audit.access.ClusterAccess;
@@ -21,9 +23,13 @@ import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.Words;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.access.AccessQuery;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.Steps;
 import kraftaudit.replay.state.ClusterState;
 
 /**
@@ -34,7 +40,8 @@ import kraftaudit.replay.state.ClusterState;
  */
 public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, Authorizer authorizer, boolean csvRaw) {
     public static final List<String> COVERAGE = List.of("cluster_id", "covered", "from", "until", "from_offset", "until_offset",
-        "coverage", "unproven_records", "net_changes", "note");
+        "coverage", "unproven_records", "net_changes", "note", "voters", "metadata_versions", "cluster_id_record_due",
+        "recorded_cluster_id");
     public static final List<String> GAPS = List.of("cluster_id", "from", "until", "from_offset", "until_offset", "kind", "name",
         "action", "attribute", "before", "after");
 
@@ -70,10 +77,31 @@ public record PeriodTables(CaptureInput capture, List<PeriodAccount> accounts, A
                     .text(Boolean.toString(stretch.extent() == Stretch.Extent.COVERED));
                 bounds(cells, stretch).text(stretch.extent().name())
                     .number(stretch.isHeld() ? OptionalLong.of(stretch.unproven()) : OptionalLong.empty())
-                    .number(stretch.net().stream().mapToLong(List::size).findFirst()).text(PeriodWords.note(stretch)).end();
+                    .number(stretch.net().stream().mapToLong(List::size).findFirst()).text(PeriodWords.note(stretch));
+                (stretch.isHeld() ? inForce(cells, account, stretch) : cells.empty(4)).end();
             }
         }
         return cells.toString();
+    }
+
+    /** What the rules about voters and KIP-1262 looked at in a stretch. Their outcomes are for all of the log. */
+    private Cells inForce(Cells cells, PeriodAccount account, Stretch stretch) {
+        Branch main = account.analysis().cluster().main().orElseThrow();
+        long from = stretch.fromOffset().orElseThrow();
+        long to = stretch.untilOffset().orElseThrow();
+        List<Integer> levels = values(main.state().features().get(LogState.METADATA_VERSION), from, to);
+        return cells.text(main.spans().stream().filter(span -> span.to() >= Math.max(1, from) && span.from() <= to)
+                .filter(span -> span.status().orElse(Status.PROVEN) == Status.PROVEN).flatMap(span -> span.voters().stream())
+                .map(Words::ids).distinct().collect(Collectors.joining(";")))
+            .text(levels.stream().map(String::valueOf).collect(Collectors.joining(";")))
+            .text(levels.stream().max(Integer::compare).map(level -> Boolean.toString(level >= capture.profile().firstLevel())))
+            .text(String.join(";", values(main.state().clusterId(), from, to)));
+    }
+
+    private static <T> List<T> values(Steps<T> steps, long from, long to) {
+        return Stream.concat(Stream.of(steps.at(from)),
+                steps.steps().stream().filter(step -> step.offset() > from && step.offset() < to))
+            .flatMap(step -> step.value().stream()).distinct().toList();
     }
 
     private static Cells bounds(Cells cells, Stretch stretch) {

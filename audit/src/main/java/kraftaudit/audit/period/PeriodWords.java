@@ -62,8 +62,8 @@ public final class PeriodWords {
             case GAP -> "no copy holds these records; " + stretch.net().map(PeriodWords::net)
                 .orElse("the net difference is unknown, as no checkpoint shows the state on one side");
             case BEFORE_LOG -> stretch.untilOffset().orElseThrow() == 0 ? "before the first record of the cluster"
-                : "before the oldest record in any copy";
-            case AFTER_LOG -> "after the newest record in any copy";
+                : "before the oldest record of this history";
+            case AFTER_LOG -> "after the newest record of this history";
             case NO_LOG -> "no log could be examined";
         };
     }

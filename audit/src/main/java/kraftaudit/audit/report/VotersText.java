@@ -41,7 +41,8 @@ public final class VotersText {
         for (ClusterReport report : reports) {
             CaptureHistory cluster = report.cluster();
             page.line(0, 2, Words.cluster(cluster) + ": "
-                + String.join(", ", cluster.copies().stream().map(r -> r.id().name() + " (" + r.id().label() + ")").toList()));
+                + String.join(", ", cluster.series().current().stream().map(r -> r.id().name() + " (" + r.id().label() + ")")
+                    .toList()) + Words.earlierCopies(cluster).map(earlier -> ", and " + earlier).orElse(""));
             // A set that was only written must not be read as the answer, nor the end of the copies as that of the log.
             if (at.isEmpty() || cluster.main().filter(main -> at.getAsLong() > main.provenEnd()).isPresent()
                 || BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent()) {

@@ -24,8 +24,8 @@ import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 
 /** Phrases that more than one output uses. */
 public final class Words {
@@ -187,5 +187,11 @@ public final class Words {
         List<String> tied = cluster.tiedByIdOnly();
         return tied.isEmpty() ? Optional.empty() : Optional.of("only the cluster id ties " + String.join(", ", tied)
             + (tied.size() == cluster.copies().size() ? " to each other" : " to the others"));
+    }
+
+    /** Such as {@code 89 copies of earlier captures}; empty if all are of one time. */
+    public static Optional<String> earlierCopies(CaptureHistory cluster) {
+        return Optional.of(cluster.copies().size() - cluster.series().current().size()).filter(count -> count > 0)
+            .map(count -> count == 1 ? "1 copy of an earlier capture" : count + " copies of earlier captures");
     }
 }

@@ -20,7 +20,7 @@ public final class CopyName {
     public static String of(String text, CaptureHistory cluster) {
         Series series = cluster.series();
         return Stream.<Predicate<CopyHistory>>of(copy -> copy.id().name().equals(text), copy -> liesIn(copy, text),
-                copy -> text.equals("node" + copy.id().nodeId().orElse(-1) + "@" + copy.id().label()),
+                copy -> cluster.copy(text).orElse(null) == copy,
                 copy -> text.equals("node" + copy.id().nodeId().orElse(-1)) && !series.isEarlier(copy.id().name()),
                 copy -> copy.id().name().equalsIgnoreCase(text), copy -> isLabelled(copy, text))
             .map(fits -> cluster.copies().stream().filter(fits).toList()).filter(found -> !found.isEmpty()).findFirst()

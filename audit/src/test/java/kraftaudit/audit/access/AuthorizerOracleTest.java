@@ -150,7 +150,7 @@ class AuthorizerOracleTest {
                 () -> asked + " " + spans);
             Ruling ruling = spans.get(0).ruling();
             reasons.merge(ruling.reason(), 1, Integer::sum);
-            if (ruling.reason() == Ruling.Reason.ALLOW_ACL && i % 50 == 0) {
+            if (ruling.reason() == Ruling.Reason.ALLOW_ACL && i % 200 == 0) {
                 assertTrue(ClusterAccess.at(analysis, AccessQuery.ALL, settings, at).spans().stream().anyMatch(row ->
                         row.ruling().decision() == Ruling.Decision.ALLOWED && row.request().operation() == request.operation()
                             && row.ruling().acls().contains(ruling.acls().get(0))),

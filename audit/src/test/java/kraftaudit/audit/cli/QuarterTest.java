@@ -43,7 +43,7 @@ class QuarterTest {
     }
 
     private static Ran audit(String name, String since, String until, Path... captures) {
-        return Ran.run(Stream.concat(Stream.of("audit", "--since", since, "--until", until, "--with-access", "--with-changes",
+        return Ran.run(Stream.concat(Stream.of("audit", "--since", since, "--until", until, "--with-access",
                 "--with-state", "--output", folder.resolve(name).toString()), Stream.of(captures).map(Path::toString))
             .toArray(String[]::new));
     }
@@ -82,7 +82,29 @@ class QuarterTest {
     void votersAreProvenOnBothSidesOfTheGap() throws Exception {
         assertEquals(List.of("PROVEN 1", "PROVEN 2", "PROVEN 3", " ", "PROVEN 1", "PROVEN 2", "PROVEN 3"),
             table("quarter/voters.csv").stream().map(row -> row.get("status") + " " + row.get("voter_id")).toList());
-        assertTrue(Files.readString(folder.resolve("quarter/outcomes.csv")).contains("ClusterIdRecord"));
+        assertEquals(List.of("1, 2, 3", "", "1, 2, 3"), column(table("quarter/coverage.csv"), "voters"));
+    }
+
+    @Test
+    void kip1262IsDecidedExceptInTheGap() throws Exception {
+        List<CSVRecord> coverage = table("quarter/coverage.csv");
+        assertEquals(List.of("false", "", "false"), column(coverage, "cluster_id_record_due"));
+        CSVRecord rule = table("quarter/outcomes.csv").stream().filter(row -> row.get("rule_id").equals("M10")).findFirst()
+            .orElseThrow();
+        assertEquals("undecided", rule.get("outcome"));
+        assertTrue(rule.get("message").contains("from offset " + coverage.get(1).get("from_offset")), rule::toString);
+    }
+
+    @Test
+    void theTwoSidesOfAGapMayComeFromDifferentNodes() throws Exception {
+        for (String copy : List.of("2027-01-12/controller-1", "2027-01-23/broker-104")) {
+            SeriesTest.copy(folder.resolve("days/" + copy), folder.resolve("two/" + copy));
+        }
+        Ran.run("audit", "--since", "2027-01-12", "--until", "2027-01-21", "--with-changes", "--output",
+            folder.resolve("both").toString(), folder.resolve("two").toString());
+        assertEquals(List.of("COVERED", "GAP", "COVERED"), column(table("both/coverage.csv"), "coverage"));
+        assertEquals(List.of("2027-01-12", "", "2027-01-20", "2027-01-21"), column(table("both/changes.csv"), "timestamp")
+            .stream().map(time -> time.replaceFirst("T.*", "")).distinct().toList());
     }
 
     @Test
