@@ -47,6 +47,10 @@ public final class Series {
         past.addAll(earlier);
         captures.stream().map(capture -> capture.stream().map(copy -> copy.id().name()).toList())
             .filter(names -> names.stream().anyMatch(earlier::contains)).forEach(past::addAll);
+        if (past.size() == copies.size()) {
+            // The folders mix the times, so none of them is the newest capture.
+            past.retainAll(earlier);
+        }
     }
 
     /** Whether a short name such as {@code node1@2026-10-01} fits a folder, for those who have not replayed the capture. */

@@ -82,6 +82,14 @@ class SliceTest {
         assertEquals(List.of(), Campaign.run(seed, 1).faults());
     }
 
+    /** A further copy shows a voter change of two steps, which refutes what a majority of the others assumes. */
+    @Test
+    void onlyAContradictionTakesAProofAway() {
+        Figures figures = Campaign.run(910_012_238, 1);
+        assertEquals(List.of(), figures.faults());
+        assertEquals(1, figures.count("part contradicted: another copy has a voter change of several steps"));
+    }
+
     /**
      * Canaries: the campaign must catch unsound rules, which shows that it can fail. NEXT_ELECTION_ONLY needs three rival
      * branches among five stopped voters, which is too rare for this slice; {@link PermanenceTest} gives the judge such logs.

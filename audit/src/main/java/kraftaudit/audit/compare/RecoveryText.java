@@ -27,7 +27,8 @@ final class RecoveryText {
             return;
         }
         Recovery.Ranked best = recovery.best().get();
-        page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 6, recommended(recovery, best, comparison.cluster().series())
+        page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 6,
+            recommended(recovery, best, comparison.cluster().series())
             + (recovery.equals().isEmpty() ? "" : "; as good: " + String.join(", ", recovery.equals())));
         proven(page, recovery, best);
         voters(page, recovery);

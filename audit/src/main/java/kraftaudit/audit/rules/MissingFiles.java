@@ -129,8 +129,10 @@ public final class MissingFiles {
     private static void endsEarly(ClusterInput input, Verdict verdict, CopyHistory copy, MissingRecords missing) {
         long end = missing.end();
         List<Trace> beyond = missing.after();
+        // A node goes on after an earlier capture.
+        boolean stopped = input.cluster().options().stopped() && input.cluster().series().isCurrent(copy.id().name());
         if (beyond.isEmpty()) {
-            if (input.cluster().options().stopped()) {
+            if (stopped) {
                 ledLater(input.cluster(), copy).ifPresent(leader -> verdict.broken(Where.copy(copy.id().name()).atOffset(end),
                     Unread.LOG_END, "the records from " + end + " on", "the log ends at offset " + end + ", but node "
                     + leader.id() + " led epoch " + leader.epoch() + ": its disk was lost, or replaced by an older one"));
@@ -139,7 +141,7 @@ public final class MissingFiles {
         }
         Weight weight = beyond.stream().map(Trace::weight).min(Weight::compareTo).orElseThrow();
         // If a running node's log was copied before its leader-epoch-checkpoint, it can be one election behind.
-        boolean certain = weight == Weight.CERTAIN || weight == Weight.UNLESS_RUNNING && input.cluster().options().stopped();
+        boolean certain = weight == Weight.CERTAIN || weight == Weight.UNLESS_RUNNING && stopped;
         String rest = certain ? "was not copied or is lost" : weight == Weight.LIKELY ? "was not copied, or the node dropped it"
             : "was written after the log was copied, or is lost";
         verdict.broken(certain ? IRREGULAR : NOTE, Where.file(copy.id().name(), beyond.get(0).file()).atOffset(end),

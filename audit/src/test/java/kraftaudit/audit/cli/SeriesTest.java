@@ -67,7 +67,7 @@ class SeriesTest {
         assertFalse(audit.flat().contains("R04") || audit.flat().contains(" lacks "), audit.out());
         assertTrue(Ran.run("compare", folder.toString()).flat().contains("not listed: 4 copies of earlier captures"));
         Ran dump = Ran.run("dump", folder.toString(), "node3@" + tag + ":offset=280");
-        assertTrue(dump.out().contains("LeaderChange"), dump::toString);
+        assertTrue(dump.out().contains("LEADER_CHANGE"), dump::toString);
         for (String name : List.of("node2", "node2@" + second.replace("#", "2"))) {
             Ran plan = Ran.run("recover", "--plan", "--voters", "2", "--from", name, folder.toString());
             assertTrue(plan.flat().contains("node2@" + tag), plan::toString);
