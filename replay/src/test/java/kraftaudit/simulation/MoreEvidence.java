@@ -98,6 +98,10 @@ final class MoreEvidence {
         if (whole.branches().stream().anyMatch(branch -> !branch.contradictions().isEmpty())) {
             return Optional.of("a copy contradicts its own later records");
         }
+        if (history.cluster.truth.isMiswritten() && part.branches().stream().flatMap(branch -> branch.spans().stream())
+            .anyMatch(this::isRefuted)) {
+            return Optional.of("its checkpoint has older voters than the log of another copy");
+        }
         if (whole.copies().stream().anyMatch(MoreEvidence::jumps) && assumes(part, Assumption.OVERLAP)) {
             return Optional.of("another copy has a voter change of several steps");
         }
@@ -118,5 +122,10 @@ final class MoreEvidence {
     private static boolean jumps(CopyHistory copy) {
         List<VoterSet> sets = copy.state().events().only(Event.Voters.class).map(set -> new VoterSet(set.voters())).toList();
         return IntStream.range(1, sets.size()).anyMatch(i -> sets.get(i - 1).changeTo(sets.get(i)).steps() > 1);
+    }
+
+    private boolean isRefuted(VoterSpan span) {
+        return span.assumptions().contains(Assumption.LATEST_VOTERS) && whole.main().orElseThrow().state().voters()
+            .at(span.from() - 1).value().filter(set -> !set.equals(span.voters().orElseThrow())).isPresent();
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import kraftaudit.replay.ProofKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,12 +83,14 @@ class SliceTest {
         assertEquals(List.of(), Campaign.run(seed, 1).faults());
     }
 
-    /** A further copy shows a voter change of two steps, which refutes what a majority of the others assumes. */
-    @Test
-    void onlyAContradictionTakesAProofAway() {
-        Figures figures = Campaign.run(910_012_238, 1);
+    /** A further copy refutes what the proof of the others assumes. */
+    @ParameterizedTest
+    @CsvSource({"910012238, another copy has a voter change of several steps",
+        "910127217, its checkpoint has older voters than the log of another copy"})
+    void onlyAContradictionTakesAProofAway(long seed, String contradiction) {
+        Figures figures = Campaign.run(seed, 1);
         assertEquals(List.of(), figures.faults());
-        assertEquals(1, figures.count("part contradicted: another copy has a voter change of several steps"));
+        assertEquals(1, figures.count("part contradicted: " + contradiction));
     }
 
     /**

@@ -102,6 +102,8 @@ class LegalHistoriesTest {
             case "C03", "C04", "C05" -> overtaken || label.filter(capture::hasCheckpointOfOtherBranch).isPresent();
             case "F13" -> overtaken || label.filter(capture::hasEnteredEpoch).isPresent();
             case "C06" -> overtaken || label.filter(capture::hasCheckpointAhead).isPresent();
+            // Brokers report failed log directories in the simulation.
+            case "H04" -> finding.message().contains("lost a log directory");
             case "I11", "R04" -> capture.hasReplacedDisk();
             // The simulation chooses the version of a registration without looking at the level.
             case "M04" -> finding.subject().startsWith("RegisterBrokerRecord version");
