@@ -1,11 +1,14 @@
 package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
@@ -15,7 +18,6 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.words.CoverageWords;
-import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -60,8 +62,7 @@ final class Headline {
         Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList())
             .forEach(reformatted -> concerns.add(new Concern(Concern.Level.ACT_NOW, reformatted::advice)));
         report.clusters().stream().flatMap(cluster -> Joint.of(cluster.analysis()).stream()).findFirst()
-            .ifPresent(joint -> concerns.add(new Concern(Concern.Level.ACT_NOW, () -> IncidentWords.sentence(joint.words())
-                + " Stop the new controllers, and keep that copy.")));
+            .ifPresent(joint -> concerns.add(new Concern(Concern.Level.ACT_NOW, joint::advice)));
         if (!concerns.isEmpty()) {
             // All else follows from the two histories.
             return concerns;
@@ -152,7 +153,11 @@ final class Headline {
 
     /** The root cause among the findings of a severity. */
     private static Optional<Concern> found(List<Finding> findings, Severity severity, String name, Concern.Level level) {
-        List<Finding> all = findings.stream().filter(f -> f.severity() == severity && f.rule().family() != Family.N).toList();
+        // The problems of nodes are concerns of their own, and stand for what they explain.
+        Set<String> ofNodes = findings.stream().filter(f -> f.rule().family() == Family.N).map(Finding::ruleId)
+            .collect(Collectors.toSet());
+        List<Finding> all = findings.stream().filter(f -> f.severity() == severity && !ofNodes.contains(f.ruleId())
+            && Collections.disjoint(ofNodes, f.rule().explainedBy())).toList();
         return all.stream().findFirst().map(root -> new Concern(level, () -> {
             FindingLine first = FindingLine.of(List.of(root)).get(0);
             long more = all.stream().mapToLong(Finding::count).sum() - 1;

@@ -33,6 +33,9 @@ public record NodeAnswer(String question, String answer, String reason) implemen
             reasons.add(English.and(start.nodes().stream().filter(node -> node.result() == worst).map(NextStart.NodeStart::name)
                 .toList()));
         }
+        if (start.nodes().stream().anyMatch(node -> node.unexamined().contains(NextStart.Unexamined.CONTROLLERS))) {
+            reasons.add("the controllers may know more");
+        }
         List<Integer> examined = start.nodes().stream().filter(node -> !node.fates().isEmpty()).map(NextStart.NodeStart::id)
             .toList();
         reasons.add(!folders || examined.isEmpty() ? "partition folders were not examined" : "examined "

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.partitions.ChosenPartitions;
@@ -15,6 +16,7 @@ import kraftaudit.audit.partitions.PartitionsDocument;
 import kraftaudit.audit.partitions.PartitionsText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.start.Joint;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +62,9 @@ final class PartitionsCommand extends CaptureCommand {
         Wanted wanted = new Wanted(Set.of(), name, broker.map(OptionalInt::of).orElse(OptionalInt.empty()), Optional.empty());
         List<ChosenPartitions> clusters = new ArrayList<>();
         Page page = new Page(output().style());
+        Reformatted.among(capture.clusters()).forEach(reformatted -> page.line(0, 2, reformatted.advice()).blank());
+        capture.analyses().stream().flatMap(analysis -> Joint.of(analysis).stream())
+            .forEach(joint -> page.line(0, 2, joint.advice()).blank());
         for (CaptureHistory cluster : capture.clusters()) {
             ChosenPartitions chosen = ChosenPartitions.of(capture.analysis(cluster).orThrow(), wanted);
             if (format.format() == FormatOption.Format.TEXT) {

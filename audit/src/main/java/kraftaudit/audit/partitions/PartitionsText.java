@@ -91,6 +91,7 @@ public final class PartitionsText {
         List<String> left = node.unexamined().stream().map(part -> switch (part) {
             case FOLDERS -> "partition folders";
             case SOME_FOLDERS -> "any folders or log directories that were not copied";
+            case CONTROLLERS -> "what the controllers have decided since (add a copy of one)";
             case SEGMENTS -> "segments";
             case SETTINGS -> "server.properties";
             case CHANGES_UNDER_WAY -> "changes under way, as it seems to have been running";
@@ -123,10 +124,12 @@ public final class PartitionsText {
                     : ""));
         }
         Stream.concat(outlook.replicas().stream(), outlook.earlier().stream())
-            .filter(replica -> analysis.replicas().areExamined()).forEach(this::replica);
+            .filter(replica -> analysis.replicas().areExamined())
+                .forEach(replica -> replica(replica, elections(outlook).isEmpty()));
     }
 
-    private void replica(Replica replica) {
+    /** @param clean whether the log shows no unclean election of its partition */
+    private void replica(Replica replica, boolean clean) {
         PartitionFolder.Extent log = replica.log();
         String holds = replica.folder().filter(folder -> replica.why() != Why.UNREAD).map(folder -> ": "
             + (log.lastEpoch() < 0 ? "" : "epoch " + log.lastEpoch() + ", ") + "end " + (log.exact() ? "" : "at least ")
@@ -137,7 +140,9 @@ public final class PartitionsText {
             + Stream.of(replica.place() + holds, why(replica.why())).filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; ")));
         replica.discard().ifPresent(discard -> page.line(6, 6, (replica.why() == Why.DIVERGED || replica.why() == Why.EXPIRES
-            ? "discards " : "the leader lacks its ") + LossWords.of(discard)));
+            ? "discards " : "the leader lacks its ") + LossWords.of(discard)
+            + (clean && replica.why() == Why.DIVERGED && !discard.losesCommitted() ? "; nothing shows that any was committed"
+            : "")));
     }
 
     private static String why(Why why) {

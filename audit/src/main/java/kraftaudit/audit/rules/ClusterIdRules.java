@@ -49,7 +49,7 @@ final class ClusterIdRules {
             Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of("M12"), (Check.OnCluster) ClusterIdRules::equalsIdentity),
         new Rule("M15", "Every node has persisted the cluster id that its log holds", NOTE,
             Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of("I01"), (Check.OnCluster) ClusterIdRules::persisted),
-        new Rule("M16", "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(), List.of(),
+        new Rule("M16", "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(), List.of("N01"),
             (Check.OnCapture) FormattedIds::check),
         new Rule("M17", "A checkpoint at a level that supports it holds exactly one cluster id", VIOLATION, Set.of(Need.PROFILE),
         List.of("M10", "C02"), (Check.OnCluster) ClusterIdRules::checkpoints),

@@ -40,7 +40,7 @@ final class IdentityRules {
             (Check.OnCluster) IdentityRules::leaderEpochs),
         new Rule("I04", "Every partition.metadata names the topic of the metadata log", NOTE, Set.of(), List.of(),
             (Check.OnCluster) IdentityRules::partitionMetadata),
-        new Rule("I05", "Every copy has its meta.properties", IRREGULAR, Set.of(), List.of(),
+        new Rule("I05", "Every copy has its meta.properties", IRREGULAR, Set.of(), List.of("N01"),
         (Check.OnCluster) IdentityRules::hasIdentity),
         new Rule("I06", "Every copy has its quorum-state", IRREGULAR, Set.of(Need.LOG), List.of(),
         (Check.OnCluster) IdentityRules::hasQuorumState),

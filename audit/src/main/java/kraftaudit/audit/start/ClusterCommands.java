@@ -61,6 +61,9 @@ final class ClusterCommands {
 
     static String unregister(String clusterId, int broker) {
         return block(List.of(), Stream.of("k cluster --config cluster-id | grep -qF -e " + Quote.shell(clusterId)
-            + " || no 'another cluster'", "k cluster --config unregister --id " + broker));
+            + " || no 'another cluster'", "topics=$(k topics --command-config --describe)",
+            "case $(echo \"$topics\" | grep -Ec 'Replicas: ([0-9]+,)*" + broker
+                + "[^0-9]') in 0) ;; *) no 'it has replicas' ;; esac",
+            "k cluster --config unregister --id " + broker));
     }
 }

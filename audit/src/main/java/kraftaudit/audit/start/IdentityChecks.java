@@ -93,7 +93,8 @@ final class IdentityChecks {
         if (file.isEmpty()) {
             if (disk.servedBroker() && !Migration.hasZooKeeper(node.node())
                 && disk.files().stream().noneMatch(other -> other.ownName().equals(FILE))) {
-                refuses(disk.label() + " has no meta.properties", rewrite(disk, false, "Do not format the directory"));
+                refuses(disk.label() + " has no meta.properties",
+                    rewrite(disk, false, "First check that the node itself lacks the file"));
             }
         } else if (disk.meta().isEmpty()) {
             if (!file.get().notRead()) {

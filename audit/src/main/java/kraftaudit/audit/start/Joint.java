@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.event.RecordAt;
@@ -67,6 +68,11 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
 
     private static List<Long> mark(RecordAt at) {
         return List.of(at.offset(), (long) at.epoch(), at.timestamp());
+    }
+
+    /** What happened and what to do at once, as sentences. */
+    public String advice() {
+        return IncidentWords.sentence(words()) + " Stop the new controllers, and keep that copy.";
     }
 
     /** A clause. */

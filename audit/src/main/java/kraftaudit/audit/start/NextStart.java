@@ -19,6 +19,7 @@ import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -41,7 +42,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
     public enum Result { DO_NOT_START, REFUSES, IMPAIRED, UNKNOWN, STARTS }
 
     /** What a result does not cover. */
-    public enum Unexamined { FOLDERS, SOME_FOLDERS, SEGMENTS, SETTINGS, CHANGES_UNDER_WAY, METADATA }
+    public enum Unexamined { FOLDERS, SOME_FOLDERS, SEGMENTS, SETTINGS, CHANGES_UNDER_WAY, METADATA, CONTROLLERS }
 
     /**
      * One node.
@@ -113,8 +114,8 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         } else if (effects.contains(Effect.REFUSES)) {
             return Result.REFUSES;
         }
-        return effects.contains(Effect.BROKEN) ? Result.IMPAIRED : unexamined.contains(Unexamined.METADATA) ? Result.UNKNOWN
-            : Result.STARTS;
+        return effects.contains(Effect.BROKEN) ? Result.IMPAIRED : unexamined.contains(Unexamined.METADATA)
+            || unexamined.contains(Unexamined.CONTROLLERS) ? Result.UNKNOWN : Result.STARTS;
     }
 
     private static Set<Unexamined> unexamined(Analysis analysis, BrokerCopy node, Optional<CopyHistory> copy) {
@@ -125,6 +126,9 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             }
             if (node.node().disks().stream().anyMatch(disk -> disk.contents().listed())) {
                 left.add(Unexamined.SEGMENTS);
+            }
+            if (!hasLatestMetadata(analysis)) {
+                left.add(Unexamined.CONTROLLERS);
             }
             if (node.changing()) {
                 left.add(Unexamined.CHANGES_UNDER_WAY);
@@ -142,6 +146,14 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             left.add(Unexamined.METADATA);
         }
         return Collections.unmodifiableSet(left);
+    }
+
+    /** A node that is down does not know what was decided since, such as an unclean election. */
+    private static boolean hasLatestMetadata(Analysis analysis) {
+        return analysis.cluster().main().flatMap(main -> main.spans().stream().reduce((first, last) -> last))
+            .flatMap(VoterSpan::voters).filter(voters -> analysis.replicas().nodes().stream()
+                .anyMatch(node -> node.metadataEnd() > 0 && voters.hasId(node.id()))
+                && (voters.majority() == 1 || analysis.replicas().nodes().size() > 1)).isPresent();
     }
 
     /** Other rules report the damage. Whether Kafka gets past it depends on its release and on where it lies. */

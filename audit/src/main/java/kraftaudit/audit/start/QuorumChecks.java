@@ -133,7 +133,8 @@ final class QuorumChecks {
             .ifPresent(record -> found.add(Problem.of("N03", isOnlyBroker(analysis, node) ? Effect.BROKEN : Effect.REFUSES, node,
                 "Kafka cannot replay the record at offset "
                 + record.at().offset() + ", which " + record.words(), Step.say("Do not delete the log or format the node. "
-                    + "`kraft-audit recover --plan` says how to start again without that record, and what that costs."))
+                    + "`kraft-audit recover --plan --before " + record.at().offset()
+                    + "` says how to start again without that record, and what that costs."))
                 .at(Where.copy(copy.id().name()).atOffset(record.at().offset()))));
         if (copy.scan().quorumState().filter(file -> file.value().isEmpty() && !file.notRead()).isPresent()) {
             found.add(Problem.of("I02", Effect.REFUSES, node, "Kafka cannot read its quorum-state",

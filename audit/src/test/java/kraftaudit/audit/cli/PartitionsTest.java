@@ -104,6 +104,8 @@ class PartitionsTest {
         unclean-3-truncated | incidents | the files no longer tell
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
         unclean-1-offline | partitions | Start broker 13
+        unclean-2-elected/node13 | partitions | broker 13: unknown
+        reformatted-1-one-copy-left | partitions | Stop the controllers now
         unclean-without-gap | audit | unknown without the partition folders
         choose-4.4.0 | audit | it would lead folder-gone-0 without its messages
         choose-4.4.0 | partitions | elect folder-gone N9IPsmRLQoqQf8b9OAkPrg 0 12,11
