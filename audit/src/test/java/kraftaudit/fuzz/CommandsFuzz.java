@@ -130,7 +130,7 @@ public final class CommandsFuzz {
     }
 
     private static void write(Path folder) throws IOException {
-        SmallCapture.write(folder);
+        SmallCapture.writeWithPartitions(folder);
         Files.writeString(folder.resolve("node1").resolve(NOTES), "kraft-audit collect 1\nhost h\ndirectory /d\n"
             + " at 2026-12-01T00:00:00Z\n lock free\n file 9 quorum-state\n".repeat(2));
         // One entry: the second record of the segment begins at byte 72.

@@ -21,6 +21,19 @@ public final class SmallCapture {
             + "noop 3");
         for (int id = 1; id <= 2; id++) {
             NodeDirectory node = log.node(CLUSTER, id, 2);
+            node.segment(0, log.bytes(0, 7)).segment(7, log.bytes(7, 99))
+                .checkpoint(7, 1, Checkpoints.dynamic(1, WrittenLog.START, WrittenLog.START, WrittenVoter.upTo(3),
+                DataValues.metadataVersion(33)))
+                .inLog("00000000000000000007.snapshot", new byte[] {0, 1, 2, 3}).write(folder.resolve("node" + id));
+        }
+    }
+
+    /** With settings and a partition: its folder on one node, and the listing of {@code collect} on the other. */
+    static void writeWithPartitions(Path folder) {
+        write(folder);
+        WrittenLog log = WrittenLog.of("lead 1; noop 6");
+        for (int id = 1; id <= 2; id++) {
+            NodeDirectory node = new NodeDirectory();
             node.file("server.properties", NodeFiles.utf8("node.id=" + id + "\nprocess.roles=broker,controller\nlog.dirs=/d\n"
                 + "controller.quorum.bootstrap.servers=quorum:9093\nlisteners=A://h:1\nmin.insync.replicas=2\n"))
                 .file("replication-offset-checkpoint", NodeFiles.utf8("0\n1\na 0 3\n"));
@@ -34,10 +47,7 @@ public final class SmallCapture {
                     + metadata.replace('\n', '|') + "\nleader-epoch-checkpoint 0|1|1 0|\nfile 99 " + NodeFiles.segmentName(0)
                     + "\nend"));
             }
-            node.segment(0, log.bytes(0, 7)).segment(7, log.bytes(7, 99))
-                .checkpoint(7, 1, Checkpoints.dynamic(1, WrittenLog.START, WrittenLog.START, WrittenVoter.upTo(3),
-                DataValues.metadataVersion(33)))
-                .inLog("00000000000000000007.snapshot", new byte[] {0, 1, 2, 3}).write(folder.resolve("node" + id));
+            node.write(folder.resolve("node" + id));
         }
     }
 }

@@ -74,6 +74,9 @@ public record DirectoryScan(LogDirectory directory, List<Scan> segments, List<Sc
     }
 
     private static boolean mayHideRecords(CapturedFile file) {
+        if (file.kind() == FileKind.TOPIC_DIRECTORY) {
+            return false;
+        }
         String own = file.ownName();
         boolean ofLog = own.equals(FileNames.METADATA_FOLDER) || LIKE_SEGMENT.matcher(own).matches();
         return switch (file.kind()) {

@@ -2,7 +2,6 @@ package kraftaudit.reader.capture;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -202,7 +201,7 @@ final class FolderWalk {
     /** A look into a folder that is not listed: a node's folder can be named like a partition's. */
     private static boolean holdsCopy(Entry folder) {
         return Stream.of(FileNames.METADATA_FOLDER, "meta.properties", "quorum-state")
-            .anyMatch(name -> Files.exists(folder.path().resolve(name), LinkOption.NOFOLLOW_LINKS));
+            .anyMatch(name -> Files.exists(folder.path().resolve(name)));
     }
 
     private Rest fileOrArchive(Entry entry, String parentName, boolean amongLogFiles, int depth) {

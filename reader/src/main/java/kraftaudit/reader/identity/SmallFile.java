@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -119,6 +120,11 @@ final class SmallFile {
      * UTF-8.
      */
     BufferedReader lines() {
+        String text = new String(bytes, StandardCharsets.US_ASCII);
+        if (text.indexOf(0xfffd) < 0) {
+            // A broker has thousands of files of a few bytes, for each of which a decoder would allocate 24 KiB.
+            return new BufferedReader(new StringReader(text), bytes.length + 1);
+        }
         return new BufferedReader(new InputStreamReader(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8.newDecoder()));
     }
 

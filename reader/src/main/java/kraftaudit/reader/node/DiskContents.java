@@ -50,7 +50,9 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
             .parallelStream().map(file -> FolderName.parse(file.ownName())
                 .map(name -> new FolderReading(file, name).fromDisk(clean).finish(offsets)))
             .flatMap(Optional::stream).toList();
-        return new DiskContents(folders, misnamed(disk), offsets, false, Optional.empty());
+        // Only a broker minds other folders, and it leaves checkpoints.
+        return new DiskContents(folders, offsets.files().isEmpty() ? List.of() : misnamed(disk), offsets, false,
+            Optional.empty());
     }
 
     /** Lists the directory again, since a folder with a metadata log in it counts as a copy of its own. */

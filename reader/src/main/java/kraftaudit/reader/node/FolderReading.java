@@ -1,7 +1,10 @@
 package kraftaudit.reader.node;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -25,6 +28,7 @@ final class FolderReading {
 
     private final CapturedFile file;
     private final FolderName name;
+    private final List<String> names = new ArrayList<>();
     private final List<Long> segments = new ArrayList<>();
     private final List<Flaw> flaws = new ArrayList<>();
     private Optional<DirectoryId> topicId = Optional.empty();
@@ -40,8 +44,7 @@ final class FolderReading {
 
     /** @param clean whether the broker stopped in order */
     FolderReading fromDisk(boolean clean) {
-        String[] names = file.kind() == FileKind.TOPIC_DIRECTORY ? file.path().toFile().list() : null;
-        if (names == null) {
+        if (file.kind() != FileKind.TOPIC_DIRECTORY || !list()) {
             unread("");
             return this;
         }
@@ -60,6 +63,15 @@ final class FolderReading {
         return this;
     }
 
+    private boolean list() {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(file.path())) {
+            entries.forEach(entry -> names.add(entry.getFileName().toString()));
+            return true;
+        } catch (IOException | DirectoryIteratorException unreadable) {
+            return false;
+        }
+    }
+
     private static OptionalLong base(String own) {
         try {
             return own.length() == 24 && own.startsWith("0") && own.endsWith(".log")
@@ -70,10 +82,8 @@ final class FolderReading {
     }
 
     private void readSmall(String own) {
-        try (RandomAccessFile in = SegmentHeaders.open(file.path().resolve(own))) {
-            byte[] bytes = new byte[(int) Math.min(in.length(), LONGEST_SMALL_FILE + 1)];
-            in.readFully(bytes);
-            small(own, bytes);
+        try (OpenFile in = new OpenFile(file.path().resolve(own))) {
+            small(own, in.read(0, (int) Math.min(in.length(), LONGEST_SMALL_FILE + 1)).array());
         } catch (IOException unreadable) {
             unread(own);
         }
@@ -134,12 +144,10 @@ final class FolderReading {
     }
 
     private void checkTimeIndex(String own) throws IOException {
-        if (file.path().resolve(own).toFile().length() > TIME_ENTRY) {
-            try (RandomAccessFile index = SegmentHeaders.open(file.path().resolve(own))) {
-                byte[] last = new byte[TIME_ENTRY];
-                index.seek(index.length() - TIME_ENTRY);
-                index.readFully(last);
-                if (Arrays.equals(last, new byte[TIME_ENTRY])) {
+        if (names.contains(own)) {
+            try (OpenFile index = new OpenFile(file.path().resolve(own))) {
+                if (index.length() > TIME_ENTRY
+                    && Arrays.equals(index.read(index.length() - TIME_ENTRY, TIME_ENTRY).array(), new byte[TIME_ENTRY])) {
                     flaws.add(new Flaw(Flaw.Type.UNTRIMMED_INDEX, own, 0));
                 }
             }

@@ -1,8 +1,6 @@
 package kraftaudit.reader.node;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -109,10 +107,11 @@ public record MessageCount(long committed, OptionalLong all, long firstTime, lon
         private static Set<Long> aborts(Path index) throws IOException {
             Set<Long> markers = new HashSet<>();
             if (Files.exists(index, LinkOption.NOFOLLOW_LINKS)) {
-                try (RandomAccessFile file = SegmentHeaders.open(index)) {
-                    ByteBuffer entry = ByteBuffer.allocate(ABORTED_ENTRY);
-                    while (file.read(entry.array()) == ABORTED_ENTRY && entry.getLong(MARKER_AT) > 0) {
-                        markers.add(entry.getLong(MARKER_AT));
+                try (OpenFile file = new OpenFile(index)) {
+                    for (long at = 0; at + ABORTED_ENTRY <= file.length(); at += ABORTED_ENTRY) {
+                        if (!markers.add(file.read(at + MARKER_AT, Long.BYTES).getLong(0))) {
+                            throw new IOException("a transaction index repeats an entry");
+                        }
                     }
                 }
             }

@@ -1,10 +1,7 @@
 package kraftaudit.reader.node;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import kraftaudit.reader.batch.BatchHeader;
@@ -19,9 +16,8 @@ final class SegmentHeaders implements AutoCloseable {
 
     private final Path folder;
     private final long base;
-    private final RandomAccessFile file;
+    private final OpenFile file;
     private final long length;
-    private final ByteBuffer bytes = ByteBuffer.allocate(BatchHeader.LENGTH);
     private long position;
     private long offset;
     private Optional<PartitionFolder.Flaw> flaw = Optional.empty();
@@ -34,21 +30,13 @@ final class SegmentHeaders implements AutoCloseable {
         this.folder = folder;
         this.base = base;
         offset = base;
-        file = open(folder.resolve(name(base, ".log")));
+        file = new OpenFile(folder.resolve(name(base, ".log")));
         length = file.length();
     }
 
     static String name(long base, String ending) {
         String digits = Long.toString(base);
         return "0".repeat(20 - digits.length()) + digits + ending;
-    }
-
-    /** Follows no link, and opens no pipe. */
-    static RandomAccessFile open(Path path) throws IOException {
-        if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException("not a regular file");
-        }
-        return new RandomAccessFile(path.toFile(), "r");
     }
 
     /** Skips to a batch before an offset, if the offset index names one and the segment confirms it. */
@@ -66,7 +54,7 @@ final class SegmentHeaders implements AutoCloseable {
 
     /** The last useful entry but one, since the last can be that of a torn batch; 0 if there is none. */
     private long indexed(long wanted) {
-        try (RandomAccessFile index = open(folder.resolve(name(base, ".index")))) {
+        try (OpenFile index = new OpenFile(folder.resolve(name(base, ".index")))) {
             long low = 0;
             long high = index.length() / INDEX_ENTRY;
             // The index of a running broker ends in zeros; any other is settled by its last entry.
@@ -85,10 +73,8 @@ final class SegmentHeaders implements AutoCloseable {
         }
     }
 
-    private long entry(RandomAccessFile index, long at) throws IOException {
-        index.seek(at * INDEX_ENTRY);
-        index.readFully(bytes.array(), 0, INDEX_ENTRY);
-        return bytes.getLong(0);
+    private static long entry(OpenFile index, long at) throws IOException {
+        return index.read(at * INDEX_ENTRY, INDEX_ENTRY).getLong(0);
     }
 
     /** Empty at the end, at a flaw, and at a message format from before Kafka 0.11. */
@@ -99,8 +85,7 @@ final class SegmentHeaders implements AutoCloseable {
         if (length - position < BatchHeader.LENGTH) {
             return stop(PartitionFolder.Flaw.Type.TORN);
         }
-        file.seek(position);
-        file.readFully(bytes.array());
+        ByteBuffer bytes = file.read(position, BatchHeader.LENGTH);
         long first = BatchHeader.baseOffset(bytes, 0);
         long size = BatchHeader.PREFIX + (long) BatchHeader.batchLength(bytes, 0);
         if (size == BatchHeader.PREFIX && first == 0) {
