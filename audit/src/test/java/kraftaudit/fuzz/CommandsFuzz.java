@@ -28,14 +28,17 @@ public final class CommandsFuzz {
     private static final List<List<String>> COMMANDS = List.of(List.of("audit"), List.of("audit", "--details"),
         List.of("audit", "--format", "json"), List.of("audit", "--stopped", "--format", "sarif"), List.of("dump"),
         List.of("dump", "--format", "csv"), List.of("changes", "--details"), List.of("state"), List.of("voters"),
-        List.of("describe"), List.of("compare"), List.of("timeline"), List.of("recover", "--voters", "1", "--plan"));
+        List.of("describe"), List.of("compare"), List.of("timeline"), List.of("recover", "--voters", "1", "--plan"),
+        List.of("partitions", "--stopped"));
     private static final int SLICE = 3000;
     private static final String NOTES = "kraft-audit-collect.txt";
     private static final String INDEX = "__cluster_metadata-0/00000000000000000007.index";
     private static final List<String> FILES = List.of("__cluster_metadata-0/00000000000000000000.log",
         "__cluster_metadata-0/00000000000000000007.log", "__cluster_metadata-0/00000000000000000007-0000000001.checkpoint",
         "__cluster_metadata-0/quorum-state", "__cluster_metadata-0/leader-epoch-checkpoint",
-        "__cluster_metadata-0/partition.metadata", "meta.properties", INDEX, NOTES);
+        "__cluster_metadata-0/partition.metadata", "meta.properties", INDEX, NOTES, "server.properties",
+        "replication-offset-checkpoint", "a-0/partition.metadata", "a-0/leader-epoch-checkpoint", "a-0/00000000000000000000.log",
+        "../node2/kraft-audit-partitions.txt");
 
     private static final Path CAPTURE = capture();
 
@@ -66,7 +69,8 @@ public final class CommandsFuzz {
                 .put((byte) 0).put(file).array();
         }
         delete(sound);
-        return List.of(seeds);
+        // The last command reads all the files after the notes.
+        return Stream.of(seeds).filter(seed -> seed[1] <= FILES.indexOf(NOTES) || seed[0] == COMMANDS.size() - 1).toList();
     }
 
     /** Called by Jazzer, which knows it by this name. */
