@@ -53,7 +53,7 @@ class HistorySliceTest {
      * The leader before the first record had its own min ISR; the min ISR of a nameless topic changed; elections that mislead.
      */
     @ParameterizedTest
-    @ValueSource(longs = {443, 511, 1224, 1986, 206, 216})
+    @ValueSource(longs = {443, 511, 1224, 1986, 206, 216, 23_977})
     void rareHistoriesAreRight(long seed) throws Exception {
         Map<String, Long> figures = new TreeMap<>();
         HistoryCampaign.history(seed, Canary.NONE, folder, figures);

@@ -188,6 +188,6 @@ final class Rows {
         }
         long proven = log.items().stream().filter(item -> item.status().equals(Optional.of(Status.PROVEN)))
             .mapToLong(Item::offsetTo).max().orElse(0);
-        return alone ? log.copy() : on + " " + proven;
+        return alone ? log.copy() : on + " " + (report.cluster().series().isCurrent(log.copy()) ? proven : "earlier");
     }
 }

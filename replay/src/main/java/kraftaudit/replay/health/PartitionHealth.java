@@ -123,7 +123,8 @@ final class PartitionHealth {
         }
         // The controller keeps eligible leader replicas only below min ISR.
         if (now.eligible().count() > 0 || track.outage != null && track.outage.type() == Episode.Type.BELOW_MIN_ISR
-            && track.outage.from().offset() > minIsr.changedAt() && now.isr().equals(track.outage.state().isr())) {
+            && track.outage.from().offset() > minIsr.changedAt() && now.isr().equals(track.outage.state().isr())
+            && now.leader() == track.outage.state().leader()) {
             return true;
         }
         early.doubt(partition, at);
