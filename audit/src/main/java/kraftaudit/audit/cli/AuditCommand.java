@@ -26,6 +26,7 @@ import kraftaudit.audit.files.Manifest;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.RunFacts;
 import kraftaudit.audit.period.PeriodTables;
+import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditText;

@@ -10,6 +10,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.MomentNotes;

@@ -21,6 +21,7 @@ import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.files.WriterStream;
+import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.audit.recover.RecoveryRefused;
 import kraftaudit.audit.report.Escape;
 import kraftaudit.audit.report.Product;

@@ -19,6 +19,7 @@ import kraftaudit.audit.dump.Look;
 import kraftaudit.audit.dump.OutputFailed;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.reader.NothingFound;

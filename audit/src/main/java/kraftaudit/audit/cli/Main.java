@@ -3,6 +3,8 @@ package kraftaudit.audit.cli;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import kraftaudit.audit.process.Preloader;
+import kraftaudit.audit.process.StandardOutput;
 
 /** Entry point of the command line: the only place that knows the process's streams and ends it. */
 public final class Main {
@@ -11,7 +13,7 @@ public final class Main {
 
     /** Runs one command and exits with its code. */
     public static void main(String[] args) {
-        Preloader.startIfUseful();
+        Preloader.startIfUseful(args);
         PrintWriter err = new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), false);
         StandardOutput out = new StandardOutput();
         int code = CommandLineTool.run(args, out, err, Terminal.ofProcess());

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import kraftaudit.audit.process.ProgressLine;
 import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package kraftaudit.audit.cli;
+package kraftaudit.audit.process;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * The process's standard output, unbuffered. Unlike {@link System#out} it keeps the reason of a failure. Long writes go through
  * one small buffer outside the heap; {@link FileOutputStream} would allocate a buffer as long as each write.
  */
-final class StandardOutput extends OutputStream {
+public final class StandardOutput extends OutputStream {
     private static final Path DESCRIPTOR = Path.of("/proc/self/fd/1");
 
     // never closed: it is the process's
@@ -51,12 +51,12 @@ final class StandardOutput extends OutputStream {
     }
 
     /** Why something could not be written; empty if only the reader has gone. */
-    Optional<IOException> failure() {
+    public Optional<IOException> failure() {
         return failure.filter(refused -> !readerIsGone(this, refused));
     }
 
     /** Whether everything was written, or the reader has gone. */
-    boolean isFine() {
+    public boolean isFine() {
         return failure().isEmpty();
     }
 
@@ -64,7 +64,7 @@ final class StandardOutput extends OutputStream {
      * Whether writing failed because the reader has gone, as {@code head} does after some lines. That is not an error. The
      * system's message may be in any language, but nothing else can go wrong with a pipe.
      */
-    static boolean readerIsGone(OutputStream out, IOException failure) {
+    public static boolean readerIsGone(OutputStream out, IOException failure) {
         return out instanceof StandardOutput && isPipe()
             || String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("pipe");
     }

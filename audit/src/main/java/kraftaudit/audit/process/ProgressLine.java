@@ -1,4 +1,4 @@
-package kraftaudit.audit.cli;
+package kraftaudit.audit.process;
 
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -10,7 +10,7 @@ import kraftaudit.audit.Pipe;
  * A progress line on a terminal, for work that takes longer than a second: how much is done, how fast, and how long it will still
  * take. It is erased at the end.
  */
-final class ProgressLine implements Pipe.Progress, AutoCloseable {
+public final class ProgressLine implements Pipe.Progress, AutoCloseable {
     private static final long SECOND = 1_000_000_000L;
     private static final long BETWEEN = SECOND / 5;
 
@@ -23,7 +23,7 @@ final class ProgressLine implements Pipe.Progress, AutoCloseable {
     private int shown;
 
     /** @param nanoTime a clock such as {@link System#nanoTime} */
-    ProgressLine(PrintWriter err, LongSupplier nanoTime) {
+    public ProgressLine(PrintWriter err, LongSupplier nanoTime) {
         this.err = err;
         this.nanoTime = nanoTime;
         this.begun = nanoTime.getAsLong();
@@ -55,7 +55,7 @@ final class ProgressLine implements Pipe.Progress, AutoCloseable {
     }
 
     /** Shows how many captures are done. */
-    synchronized void captures(int finished, int all) {
+    public synchronized void captures(int finished, int all) {
         long time = nanoTime.getAsLong();
         if (time - next >= 0) {
             next = time + BETWEEN;
@@ -90,7 +90,7 @@ final class ProgressLine implements Pipe.Progress, AutoCloseable {
     }
 
     /** Such as {@code 1.4 GB}. */
-    static String bytes(long bytes) {
+    public static String bytes(long bytes) {
         double value = bytes;
         String[] units = {"B", "kB", "MB", "GB", "TB"};
         int unit = 0;
