@@ -43,7 +43,11 @@ final class PlantedWeek {
         });
         try (KraftAudit capture = KraftAudit.read(random.nextBoolean() ? folder : folder.resolve("controller-1"))) {
             List<Incident> found = capture.incidents(capture.clusters().get(0)).stream().filter(one -> !one.planned()).toList();
-            assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
+                        // A follower lags for up to 22 seconds now and then. If a restart meets that, partitions are truly below
+                        // min ISR.
+            found = found.stream().filter(one -> one.type() != Incident.Type.BELOW_MIN_ISR || one.milliseconds() > 22_000
+                || one.from().timestamp() >= first).toList();
+assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
             assertEquals(planted, !capture.answers().headline().startsWith("No"), capture.answers().headline());

@@ -39,7 +39,13 @@ final class EpisodeGroup {
         other.episodes.forEach(this::add);
     }
 
-    List<Episode> episodes() {
+        EpisodeGroup only(Predicate<Episode> test) {
+        EpisodeGroup part = new EpisodeGroup(end);
+        episodes.stream().filter(test).forEach(part::add);
+        return part;
+    }
+
+List<Episode> episodes() {
         return episodes;
     }
 

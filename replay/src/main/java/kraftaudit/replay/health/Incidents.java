@@ -128,7 +128,17 @@ public final class Incidents {
     private void restarts(List<EpisodeGroup> downs) {
         List<EpisodeGroup> harmless = new ArrayList<>();
         flaps.addAll(flaps(downs));
-        downs.forEach(group -> (Routine.isHarmless(group, end) && !flaps.contains(group) ? harmless : troubles).add(group));
+        List<EpisodeGroup> lagging = new ArrayList<>();
+        for (EpisodeGroup group : downs) {
+            if (Routine.isHarmless(group, end) && !flaps.contains(group)) {
+                harmless.add(group);
+            } else if (metLaggingFollower(group)) {
+                lagging.add(group.only(Routine::lacksTwo));
+                harmless.add(group.only(Predicate.not(Routine::lacksTwo)));
+            } else {
+                troubles.add(group);
+            }
+        }
         Set<Episode> involved = Collections.newSetFromMap(new IdentityHashMap<>());
         for (EpisodeGroup trouble : troubles) {
             for (int broker : trouble.replicas()) {
@@ -136,7 +146,8 @@ public final class Incidents {
                     .filter(down -> trouble.from() - down.began().time() <= Thresholds.TOGETHER).ifPresent(involved::add);
             }
         }
-        for (EpisodeGroup group : harmless) {
+                troubles.addAll(lagging);
+for (EpisodeGroup group : harmless) {
             Episode down = group.down();
             Incident.Type type = down.wasEndedBy(Cause.Type.UNREGISTERED) ? Incident.Type.BROKER_REMOVED
                 : down.began().type() == Cause.Type.REGISTERED ? Incident.Type.BROKER_ADDED : Incident.Type.RESTART;
@@ -144,7 +155,15 @@ public final class Incidents {
         }
     }
 
-    private void ofQuorum(Episode episode) {
+        /** Then the incident is only what fell below min ISR. The partitions with one replica are offline in every restart. */
+    private boolean metLaggingFollower(EpisodeGroup restart) {
+        Episode down = restart.down();
+        return restart.has(Episode.Type.OFFLINE) && !flaps.contains(restart)
+            && Routine.isHarmless(restart.only(Predicate.not(Routine::lacksTwo)), end)
+            && restart.replicas().stream().allMatch(id -> id == down.node() || facts.downAt(id, down.from().offset()).isEmpty());
+    }
+
+private void ofQuorum(Episode episode) {
         Incident.Type type = switch (episode.type()) {
             case CONTROLLER_RESTART -> Incident.Type.RESTART;
             case VOTER_DOWN, VOTER_ENDS_EARLY -> Incident.Type.VOTERS_BEHIND;

@@ -83,7 +83,13 @@ final class Routine {
             && !(over && episode.lasts() && episode.type() == Episode.Type.OFFLINE);
     }
 
-    /** Whether a broker stopped in order or is new, came back, and did no more harm than its partitions are set up for. */
+        /** Whether a partition is below min ISR and lacks more replicas than one restart explains. */
+    static boolean lacksTwo(Episode episode) {
+        return episode.type() == Episode.Type.BELOW_MIN_ISR
+            && episode.state().replicaCount() - episode.state().adding().count() - episode.state().isrCount() > 1;
+    }
+
+/** Whether a broker stopped in order or is new, came back, and did no more harm than its partitions are set up for. */
     static boolean isHarmless(EpisodeGroup group, Origin end) {
         Episode down = group.down();
         boolean wanted = switch (down.began().type()) {
@@ -97,8 +103,7 @@ final class Routine {
             case BROKER_DOWN -> episode.lasts() && episode.milliseconds(end) > Thresholds.GRACE;
             case OFFLINE -> episode.state().replicaCount() > 1 || episode.lasts()
                 || episode.milliseconds(end) > Thresholds.LONG_OUTAGE;
-            case BELOW_MIN_ISR -> episode.state().replicaCount() - episode.state().adding().count() - episode.state()
-                .isrCount() > 1
+            case BELOW_MIN_ISR -> lacksTwo(episode)
                 || episode.milliseconds(end) > (episode.lasts() ? Thresholds.GRACE : Thresholds.LONG_OUTAGE);
             case UNCLEAN_ELECTION -> true;
             default -> false;
