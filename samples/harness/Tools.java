@@ -33,6 +33,7 @@ import org.apache.kafka.common.utils.Time;
 class Tools {
     private static final Map<String, String> CLASSES = Map.ofEntries(
             Map.entry("kafka-acls", "org.apache.kafka.tools.AclCommand"),
+            Map.entry("kafka-broker-api-versions", "org.apache.kafka.tools.BrokerApiVersionsCommand"),
             Map.entry("kafka-cluster", "org.apache.kafka.tools.ClusterTool"),
             Map.entry("kafka-configs", "org.apache.kafka.tools.ConfigCommand"),
             Map.entry("kafka-delegation-tokens", "org.apache.kafka.tools.DelegationTokenCommand"),

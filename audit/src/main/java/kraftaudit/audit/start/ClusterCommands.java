@@ -21,8 +21,14 @@ final class ClusterCommands {
         assign() { f=$(mktemp)
           printf '{"version":1,"partitions":[{"topic":"%s","partition":%s,"replicas":[%s]}]}' "$1" "$3" "$4" >>"$f"
           k reassign-partitions --command-config --execute --additional --reassignment-json-file "$f"; }""";
+    /** A running broker that is taken off the replicas deletes its folder; one that is down keeps it. */
     private static final String ELECT = """
-        elect() { describe "$@"; echo "$now" | grep -q "Partition: $3.Leader: none" || { echo "$1-$3 has a leader"; return; }
+        elect() { describe "$@"
+          row=$(echo "$now" | tr '\\t' ' ' | grep -F " $1 Partition: $3 Leader: none") || { echo "$1-$3 has a leader"; return; }
+          up=$(k broker-api-versions --command-config); runs() { case $up in *"(id: $1 "*) ;; *) return 1 ;; esac; }
+          runs "${4%%,*}" || no "broker ${4%%,*} is not running"
+          for b in $(echo "${row#*Replicas: }" | sed 's/ .*//; s/,/ /g'); do
+            case ,$4, in *,"$b",*) ;; *) ! runs "$b" || no "broker $b is running, and would delete its $1-$3" ;; esac; done
           assign "$@"; k leader-election --admin.config --election-type unclean --topic="$1" --partition "$3"; }""";
 
     private ClusterCommands() {

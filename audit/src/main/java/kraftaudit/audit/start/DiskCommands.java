@@ -19,6 +19,7 @@ import kraftaudit.reader.node.Disk;
 final class DiskCommands {
     private final BrokerCopy node;
     private final Disk disk;
+    private final List<String> checks = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
 
     DiskCommands(BrokerCopy node, Disk disk) {
@@ -41,6 +42,24 @@ final class DiskCommands {
     DiskCommands moveOut(String name) {
         lines.add("mv " + here(name) + " " + folderFor(name));
         return this;
+    }
+
+    /** The folder may have taken messages since it was copied. */
+    DiskCommands moveEmptyOut(String folder) {
+        checks.add("[ -z \"$(find " + here(folder) + " -name '*.log' -size +0)\" ] || no "
+            + Quote.shell(folder + " is not empty"));
+        return moveOut(folder);
+    }
+
+    /** Kafka's own error tells people to delete one of two folders, so the other may be the last by now. */
+    DiskCommands moveDoubleOut(String folder, Replica kept) {
+        path(kept.disk().orElseThrow()).map(other -> other + "/" + kept.folderName())
+            .ifPresent(other -> checks.add("[ -d " + Quote.shell(other) + " ] || no " + Quote.shell(other + " is gone")));
+        return moveOut(folder);
+    }
+
+    private Optional<String> path(Disk of) {
+        return node.node().path(of).filter(known -> known.startsWith("/"));
     }
 
     private String folderFor(String name) {
@@ -88,7 +107,7 @@ final class DiskCommands {
 
     /** @param words a sentence without its full stop */
     Problem.Step step(String words) {
-        Optional<String> path = node.node().path(disk).filter(known -> known.startsWith("/"));
+        Optional<String> path = path(disk);
         String body = String.join("\n  ", lines);
         String mark = Integer.toHexString((body + identity() + path + node.metadataEnd()).hashCode());
         return new Problem.Step(words + ". On node " + node.id() + (path.isPresent() ? ":"
@@ -96,8 +115,11 @@ final class DiskCommands {
             ClusterCommands.BEGIN + "; cd " + path.map(Quote::shell).orElse("\"${DATA:?}\""),
             identity() + " || no 'another log directory'",
             "for f in /proc/[0-9]*/fd/*; do [ ! \"$f\" -ef .lock ] || no 'Kafka is running'; done",
-            "case ${OLD:?}/ in \"$PWD\"/* | [.A-Za-z0-9_]*) no 'OLD must be a full path outside the log directories' ;; esac",
-            "keep=$OLD/node" + node.id() + "-" + mark + "; mkdir -p \"$OLD\"; mkdir -m 700 \"$keep\" || no 'done before'",
+            "case ${OLD:?} in /*) ;; *) no 'OLD must be a full path' ;; esac",
+            "d=$OLD; while [ -n \"$d\" ]; do",
+            "  [ ! \"$d\" -ef . ] && [ ! -e \"$d/meta.properties\" ] || no 'OLD is inside a log directory'; d=${d%/*}; done",
+            checks.stream().map(check -> check + "\n  ").collect(Collectors.joining())
+                + "keep=$OLD/node" + node.id() + "-" + mark + "; mkdir -p \"$OLD\"; mkdir -m 700 \"$keep\" || no 'done before'",
             body) + "\n)");
     }
 }

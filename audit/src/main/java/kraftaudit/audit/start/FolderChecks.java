@@ -38,20 +38,23 @@ final class FolderChecks {
                 + Names.verb(misnamed.size(), "is", "are") + " not named like a partition", DiskCommands.forEach(node, misnamed,
                     "Move other folders out of the log directory", (commands, one) -> commands.moveOut(one.folderName()))));
         }
-        List<Replica> worse = rows.where(one -> one.why() == Why.TWICE && one != rows.outlook(one)
-            .best(other -> other.broker() == one.broker() && other.why() == Why.TWICE).orElseThrow());
+        List<Replica> worse = rows.where(one -> one.why() == Why.TWICE && one != better(one));
         if (!worse.isEmpty()) {
             found.add(Problem.of("N04", Effect.REFUSES, node, "two of its log directories hold " + BrokerRows.names(worse),
                 DiskCommands.forEach(node, rows.with(Why.TWICE), "Keep the folder with the later end, and move the other away. "
                     + "The kept one needs new indexes: after a failed start, its time index makes retention delete the messages",
                     (commands, one) -> {
                         if (worse.contains(one)) {
-                            commands.moveOut(one.folderName());
+                            commands.moveDoubleOut(one.folderName(), better(one));
                         } else {
                             commands.moveIndexesOut(one.folderName());
                         }
                     })));
         }
+    }
+
+    private Replica better(Replica twice) {
+        return rows.outlook(twice).best(other -> other.broker() == twice.broker() && other.why() == Why.TWICE).orElseThrow();
     }
 
     /** Kafka takes a file that it cannot parse for a failed disk. */

@@ -213,6 +213,6 @@ final class MessageChecks {
             && rows.outlook(one).candidates().equals(List.of(node.id())));
         add("N06", Effect.ENDANGERS, empty, "it registered without the log directory that holds the only replica in sync of "
             + BrokerRows.names(empty) + ", and would lead with an empty folder", DiskCommands.forEach(node, empty, "Put that "
-                + "directory back into log.dirs, and move the empty folder away", (to, one) -> to.moveOut(one.folderName())));
+                + "directory back into log.dirs, and move the empty folder away", (to, one) -> to.moveEmptyOut(one.folderName())));
     }
 }

@@ -174,7 +174,9 @@ partitions() {
 harmless() {
     keys=' @KEYS@ '
     continued=
-    tr -d '\r' | while read -r line || [ -n "$line" ]; do
+    cr=$(printf '\r') blank=$(printf ' \t\f')
+    while IFS= read -r line || [ -n "$line" ]; do printf '%s\n' "${line%"$cr"}"; done | tr '\r' '\n' | while IFS= read -r line; do
+        line=${line#"${line%%[!$blank]*}"}
         if [ -z "$continued" ]; then
             case $line in '' | '#'* | '!'*) continue ;; esac
             case $keys in *" ${line%%[!a-z.]*} "*) keep=yes ;; *) keep= ;; esac

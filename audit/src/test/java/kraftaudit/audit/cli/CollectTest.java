@@ -197,7 +197,8 @@ class CollectTest {
     @MethodSource("shells")
     void listsPartitionFoldersAndTakesNoMessageOrSecret(List<String> shell) throws Exception {
         Path capture = Captures.folder("unclean-2-elected");
-        Path settings = Files.writeString(folder.resolve("any.conf"), "node.id=13\r\nsasl.jaas.config=x \\\n  listeners=CANARY\n"
+        Path settings = Files.writeString(folder.resolve("any.conf"), "log.dir=/a\\ \nx=CANARY\nbroker.id=13\ry=CANARY\n"
+            + "node.id=13\r\nsasl.jaas.config=x \\\n  listeners=CANARY\n"
             + "# \\\nsuper.users = User:a;\\\n User:b\nlisteners_key=CANARY\nssl.key.password=CANARY");
         Ended ended = collect(shell, settings.toString(), capture.resolve("node13").toString());
         assertEquals("0", ended.err() + ended.code());

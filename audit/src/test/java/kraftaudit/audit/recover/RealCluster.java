@@ -48,7 +48,8 @@ final class RealCluster implements AutoCloseable {
     /** The machine may be busy with other things. */
     private static final long PATIENCE_SECONDS = 150;
     private static final List<String> TOOLS = List.of("kafka-storage", "kafka-metadata-quorum", "kafka-topics",
-        "kafka-reassign-partitions", "kafka-leader-election", "kafka-configs", "kafka-cluster", "kafka-features");
+        "kafka-reassign-partitions", "kafka-leader-election", "kafka-configs", "kafka-cluster", "kafka-features",
+        "kafka-broker-api-versions");
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required "
         + "username=\"admin\" password=\"campaign\" user_admin=\"campaign\";";
 
