@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Partitions;
@@ -89,9 +90,15 @@ final class Replication {
         long end = isEmpty(replica) ? 0 : replica.log().end();
         return (isEmpty(replica) || replica.log().exact())
             && (brokers.get(replica.broker()).broker().notedEnd(loaded.name()) > end
-            && replica.disk().filter(disk -> !disk.stoppedInOrder()).isEmpty()
+            && replica.disk().filter(disk -> mayHaveTruncated(disk, end)).isEmpty()
             || loaded.replicas().stream().anyMatch(other -> other.isServed() && other.committedEnd() > end
                 && other.log().lastEpoch() >= replica.log().lastEpoch() && elections.after(partition, other).isEmpty()));
+    }
+
+    /** A follower that truncates notes its recovery point at once, but its high watermark only seconds later. */
+    private boolean mayHaveTruncated(Disk disk, long end) {
+        return !disk.stoppedInOrder() && state.replicas().count() > 1
+            && disk.contents().offsets().recoveryPoint(loaded.name()) <= end;
     }
 
     private Replica follow(Replica replica) {

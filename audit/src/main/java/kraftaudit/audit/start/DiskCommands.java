@@ -58,6 +58,15 @@ final class DiskCommands {
         return moveOut(folder);
     }
 
+    /** The log start goes by name, so it may be that of another folder. Kafka deletes what lies below it. */
+    DiskCommands checkLogStart(Replica renamed) {
+        checks.add("f=log-start-offset-checkpoint; [ ! -e $f ] || P=" + Quote.shell(renamed.partition())
+            + " awk '$1 \"-\" $2 == ENVIRON[\"P\"] && $3 > " + renamed.log().start() + " { exit 1 }' $f ||");
+        checks.add("  no " + Quote.shell("Kafka would cut " + renamed.partition() + " at its log start")
+            + "\": set that to 0 in $f\"");
+        return this;
+    }
+
     private Optional<String> path(Disk of) {
         return node.node().path(of).filter(known -> known.startsWith("/"));
     }
@@ -115,8 +124,7 @@ final class DiskCommands {
             ClusterCommands.BEGIN + "; cd " + path.map(Quote::shell).orElse("\"${DATA:?}\""),
             identity() + " || no 'another log directory'",
             "for f in /proc/[0-9]*/fd/*; do [ ! \"$f\" -ef .lock ] || no 'Kafka is running'; done",
-            "case ${OLD:?} in /*) ;; *) no 'OLD must be a full path' ;; esac",
-            "d=$OLD; while [ -n \"$d\" ]; do",
+            "case ${OLD:?} in /*) ;; *) no 'OLD must be a full path' ;; esac; d=$OLD; while [ -n \"$d\" ]; do",
             "  [ ! \"$d\" -ef . ] && [ ! -e \"$d/meta.properties\" ] || no 'OLD is inside a log directory'; d=${d%/*}; done",
             checks.stream().map(check -> check + "\n  ").collect(Collectors.joining())
                 + "keep=$OLD/node" + node.id() + "-" + mark + "; mkdir -p \"$OLD\"; mkdir -m 700 \"$keep\" || no 'done before'",

@@ -2,6 +2,7 @@ package kraftaudit.audit.start;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
@@ -32,7 +33,15 @@ final class FolderChecks {
     }
 
     private void names() {
-        List<Replica> misnamed = rows.with(Why.BAD_NAME);
+        List<Replica> misnamed = new ArrayList<>();
+        List<Replica> missing = rows.with(Why.LEADS_WITHOUT_FOLDER);
+        for (Replica folder : rows.with(Why.BAD_NAME)) {
+            missing.stream().map(Replica::partition).filter(name -> folder.folderName().matches(Pattern.quote(name) + "\\D.*"))
+                .findFirst().ifPresentOrElse(name -> found.add(Problem.of("N04", Effect.REFUSES, node, folder.place()
+                    + " is not named like a partition, and may hold the messages of " + name, Step.say("Without it, the "
+                    + "partition starts empty. Rename it to " + name + ", and audit again before the start."))),
+                    () -> misnamed.add(folder));
+        }
         if (!misnamed.isEmpty()) {
             found.add(Problem.of("N04", Effect.REFUSES, node, Problem.some(misnamed.stream().map(Replica::place))
                 + Names.verb(misnamed.size(), "is", "are") + " not named like a partition", DiskCommands.forEach(node, misnamed,

@@ -157,7 +157,7 @@ final class MessageChecks {
             rows.writeTopicId(commands, spare);
         }
         if (!spare.folderName().equals(spare.partition())) {
-            commands.moveIndexesOut(spare.folderName()).rename(spare.folderName(), spare.partition());
+            commands.checkLogStart(spare).moveIndexesOut(spare.folderName()).rename(spare.folderName(), spare.partition());
         } else if (spare.folder().orElseThrow().has(PartitionFolder.Flaw.Type.UNTRIMMED_INDEX)) {
             commands.moveIndexesOut(spare.folderName());
         }
@@ -190,7 +190,8 @@ final class MessageChecks {
             .filter(id -> id != node.id()).distinct().sorted().toList();
         add("N06", Effect.ENDANGERS, behind, "it lacks committed messages of " + BrokerRows.names(behind) + ", and the order of "
             + "the starts can make it the leader", Step.say("Start " + (first.isEmpty() ? "the other replicas"
-                : Names.nodes("broker", first)) + " first, and this one only once these partitions have another leader."));
+                : Names.nodes("broker", first)) + " first, and this one only once these partitions have another leader. If you "
+                + "only left their folders out of the copy, this does not apply."));
     }
 
     /** Each log directory has its own checkpoints, which do not follow a folder that is moved by hand. */
@@ -213,6 +214,7 @@ final class MessageChecks {
             && rows.outlook(one).candidates().equals(List.of(node.id())));
         add("N06", Effect.ENDANGERS, empty, "it registered without the log directory that holds the only replica in sync of "
             + BrokerRows.names(empty) + ", and would lead with an empty folder", DiskCommands.forEach(node, empty, "Put that "
-                + "directory back into log.dirs, and move the empty folder away", (to, one) -> to.moveEmptyOut(one.folderName())));
+                + "directory back into log.dirs, and move the empty folder away",
+            (to, one) -> to.moveEmptyOut(one.folderName())));
     }
 }

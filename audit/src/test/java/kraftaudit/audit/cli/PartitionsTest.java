@@ -165,6 +165,16 @@ class PartitionsTest {
     }
 
     @Test
+    void theOnlyReplicaOfAKilledBrokerIsEmptiedOrRenamed() throws IOException {
+        Path capture = copy("migration-5-finalised");
+        Path solo = capture.resolve("node12/data/solo-0");
+        Files.writeString(solo.resolve(NodeFiles.segmentName(0)), "");
+        says("it would lead solo-0 without its messages", "partitions --stopped", capture);
+        Files.move(solo, solo.resolveSibling("solo-0.bak"));
+        says("Rename it to solo-0", "partitions --stopped", capture);
+    }
+
+    @Test
     void aDiskThatWasNotCopiedRaisesNoAlarm() throws IOException {
         assertEquals(List.of(), ask(Captures.folder("removed-configs-after/node1/d1")).findValuesAsText("message"));
     }
