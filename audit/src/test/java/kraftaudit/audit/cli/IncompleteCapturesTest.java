@@ -114,13 +114,13 @@ class IncompleteCapturesTest {
     }
 
     @Test
-    void anOlderStateOfAVoterHoldsItBack() throws Exception {
+    void anOlderStateOfAVoterTakesNoProofAway() throws Exception {
         WrittenLog three = WrittenLog.of("lead 1 + kraft 1 + voters 1 2 3; begin + mv 33 + end; noop 4");
         write("node1", three.node("id", 1, 1));
         write("node2", three.node("id", 2, 1));
         assertTrue(proofs(0).contains("MAJORITY 10"));
         write("node2-older", three.upTo(8).node("id", 2, 1));
-        assertTrue(proofs(0).contains("MAJORITY 8"), "which of the two is node 2's latest is not known");
+        assertTrue(proofs(0).contains("MAJORITY 10"), "what was committed stays committed");
     }
 
     // ---- one voter of five ----
