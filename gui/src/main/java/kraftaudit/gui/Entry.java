@@ -139,12 +139,19 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
             time(model, change.appended().timestamp(), change.offset())));
         List<Item> leaders = model.whole().lanes().stream().filter(lane -> lane.name().equals("epochs"))
             .flatMap(lane -> lane.items().stream())
-            .skip(1).filter(item -> item.label().contains("leader") && !isOfRollingRestart(model, item)).toList();
+            .skip(1).filter(item -> item.label().contains("leader") && !isOfRollingRestart(model, item))
+            .filter(item -> !followsGap(model, item)).toList();
         if (leaders.size() <= MOST_LEADERS) {
             leaders.forEach(epoch -> places.put(new Led(epoch, silence(model, epoch)),
                 time(model, epoch.timestampFrom(), epoch.offsetFrom())));
         }
         return places.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
+    }
+
+    /** After a gap the lane begins again, whether or not the leader has changed. */
+    private static boolean followsGap(ClusterViewModel model, Item epoch) {
+        return model.report().cluster().main().stream().flatMap(main -> main.held().gaps().stream())
+            .anyMatch(gap -> gap.endOffset() == epoch.offsetFrom());
     }
 
     /** The leader changes when it stops, a little before the log shows its restart. */

@@ -1,16 +1,21 @@
 package kraftaudit.gui;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
+import kraftaudit.production.Production;
+import kraftaudit.production.Quarter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +33,15 @@ class IncidentTest {
     @Start
     void start(Stage stage) throws IOException {
         opened = Opened.empty(stage, Files.createTempDirectory(folder, "window").resolve("window.json"));
+    }
+
+    @Test
+    void aGapBetweenCapturesIsNoChangeOfLeader() throws IOException {
+        Path days = folder.resolve("days");
+        Quarter.write(days, Production.settings("small", "noOpMs=600000"), List.of(1), IntStream.of(5, 8), day -> { });
+        opened.open(days.toString());
+        assertTrue(opened.words("findings").contains("2 rolling restarts"), opened.words("findings"));
+        assertFalse(opened.words("findings").contains("took over"), opened.words("findings"));
     }
 
     /** Controller 1 came back with another port. The audit says that this is not proven, and that the voters are proven. */
@@ -64,7 +78,7 @@ class IncidentTest {
             () -> opened.words("state"));
         assertTrue(opened.node("verdict").getStyleClass().contains("irregular"), "in the colour of trouble");
         Label rest = opened.get(() -> (Label) opened.node("verdict").lookup(".plain"));
-        assertTrue(!rest.isVisible() && rest.getText().startsWith("21 partitions are offline when the log ends"),
+        assertTrue(!rest.isVisible() && rest.getText().contains("21 partitions are offline when the log ends"),
             rest.getText());
         opened.run(() -> ((Hyperlink) opened.node("more")).fire());
         assertTrue(rest.isVisible());

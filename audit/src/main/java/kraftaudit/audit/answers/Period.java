@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
+import kraftaudit.replay.copy.EpochRange;
 
 /**
  * The part of the log that {@code --at}, or {@code --since} and {@code --until}, choose.
@@ -59,6 +62,20 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
             times ? timeFrom
             : OptionalLong.empty(),
             times ? OptionalLong.of(timeTo.getAsLong() + 1) : OptionalLong.empty());
+    }
+
+    /** With the offsets of the gap in which its first time lies, if it does. Otherwise it would begin behind that gap. */
+    public Period withGap(CaptureHistory history) throws IOException {
+        if (timeFrom.isEmpty() || history.main().isEmpty() || from > to) {
+            return this;
+        }
+        Branch main = history.main().get();
+        for (EpochRange gap : main.held().gaps()) {
+            if (gap.endOffset() == from && timeFrom.getAsLong() < new LogClock(history, main).timeAt(from)) {
+                return new Period(gap.baseOffset(), to, timeFrom, timeTo);
+            }
+        }
+        return this;
     }
 
     /** Whether nothing was written in it. */

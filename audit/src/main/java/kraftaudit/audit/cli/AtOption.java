@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Moment;
+import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.replay.CaptureHistory;
@@ -24,6 +25,9 @@ final class AtOption {
             OptionalLong time = at.get().time(cluster);
             sentences.addAll(MissingLog.outside(cluster, OptionalLong.empty(),
                 time.isEmpty() ? time : OptionalLong.of(time.getAsLong() + 1)));
+            if (isInGap(cluster)) {
+                sentences.add("No copy holds the records of that time, so its high watermark is not known.");
+            }
         }
         return sentences;
     }
@@ -51,7 +55,15 @@ final class AtOption {
             throw new WrongUsage("--at: " + logs.size()
                 + " clusters are here, and each has its own clock; give an offset, or the copies of one cluster");
         }
-        return OptionalLong.of(at.get().highWatermark(logs.get(0)));
+        long high = at.get().highWatermark(logs.get(0));
+        // The voters at the end of a gap can be known. Those at a time within it are not.
+        return OptionalLong.of(isInGap(logs.get(0)) ? high - 1 : high);
+    }
+
+    private boolean isInGap(CaptureHistory cluster) throws IOException {
+        OptionalLong time = at.orElseThrow().time(cluster);
+        long high = at.get().highWatermark(cluster);
+        return !new Period(high, high, time, time).withGap(cluster).isEmpty();
     }
 
     /** A sentence if the voters change with the very record that a bare offset leaves out. */

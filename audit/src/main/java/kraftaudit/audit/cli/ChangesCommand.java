@@ -24,6 +24,7 @@ import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.MigrationWords;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.state.Kind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,7 +85,7 @@ final class ChangesCommand extends CaptureCommand {
         Rows rows = format.format() == FormatOption.Format.CSV
             ? Rows.csv(out::print, output().csvRaw(), outages ? OutageRow.HEADER : ChangeRow.HEADER) : Rows.json(out::print);
         for (CaptureHistory cluster : capture.clusters()) {
-            Period part = period.of(cluster);
+            Period part = period.of(cluster).withGap(cluster);
             ClusterChanges changes = new ClusterChanges(capture, cluster, wanted.wanted(), part);
             List<String> missing = Stream.of(
                 MissingLog.split(cluster, "changes of both are here, and each names its copies.").stream(),
@@ -149,6 +150,9 @@ final class ChangesCommand extends CaptureCommand {
         }
         if (text.groups() == 0 && analysis.migration().filter(Migration::isBeforeImport).isPresent()) {
             out.print(new Page(output().style()).line(0, 2, MigrationWords.STILL_IN_ZOOKEEPER));
+        } else if (text.groups() == 0 && analysis.coverage().within(part.from(), part.to()).holes().stream()
+            .anyMatch(hole -> hole.reason() == Coverage.Reason.GAP)) {
+            out.print(new Page(output().style()).line(0, 2, "No change was found in the records that are here."));
         } else if (text.groups() == 0) {
             out.print(new Page(output().style())
                 .line(0, 2, wanted.wanted().isAll() ? "Nothing changed." : "Nothing that matches these options changed."));

@@ -63,7 +63,7 @@ final class IncidentsCommand extends CaptureCommand {
         List<ChosenIncidents> clusters = new ArrayList<>();
         Page page = new Page(output().style());
         for (CaptureHistory cluster : capture.clusters()) {
-            Period part = period.of(cluster);
+            Period part = period.of(cluster).withGap(cluster);
             ChosenIncidents chosen = ChosenIncidents.of(capture.analysis(cluster).orThrow(), part, wanted.wanted());
             List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {

@@ -148,7 +148,8 @@ public final class TimelineText {
             };
             for (Item item : lane.items()) {
                 if (each && EVENTS.contains(item.kind())
-                    && (part.isEmpty() || item.isPlaced() && Timeline.begins(part.get(), lane, item))) {
+                    && (part.isEmpty() || item.isPlaced() && Timeline.begins(part.get(), lane, item)
+                    || isUnknownAtStart(part.get(), item))) {
                     all.add(new Happening(lane, item));
                 }
             }
@@ -180,6 +181,12 @@ public final class TimelineText {
         } else {
             page.table(2, rows);
         }
+    }
+
+    /** A gap counts for a period that begins within it. */
+    private static boolean isUnknownAtStart(Period part, Item item) {
+        return item.kind() == Kind.UNKNOWN && item.timestampFrom() >= 0
+            && part.timeFrom().stream().anyMatch(time -> item.timestampFrom() <= time && time < item.timestampTo());
     }
 
     /** In a long log, these would push the trouble out of the list. */

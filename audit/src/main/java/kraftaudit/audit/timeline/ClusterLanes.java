@@ -15,6 +15,7 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.state.Change;
@@ -91,7 +92,7 @@ public final class ClusterLanes implements Change.Listener {
         return new Lane(Group.CLUSTER, name, name, "", "", clock, items);
     }
 
-    /** The pauses between the last record of one leader and the first of the next. */
+    /** The pauses between the last record of one leader and the first of the next, and the times that no copy holds. */
     private Optional<Lane> silences() {
         Optional<Lane> epochs = timeline.lanes().stream().filter(lane -> lane.name().equals("epochs")).findFirst();
         List<Item> silences = new ArrayList<>();
@@ -102,8 +103,11 @@ public final class ClusterLanes implements Change.Listener {
             long last = timeline.lanes().stream().map(Lane::clock).distinct().mapToLong(clock -> clock.lastBefore(first)).max()
                 .orElse(0);
             if (last > 0 && first - Math.max(last, clock.timeAt(next.offsetFrom() - 1)) > SILENCE) {
-                silences.add(new Item(Kind.SILENCE, next.offsetFrom(), next.offsetFrom(), last, (long) first, Optional.empty(),
-                    "no records for " + duration((long) first - last), next.locator()));
+                boolean gap = analysis.coverage().holes().stream()
+                    .anyMatch(hole -> hole.reason() == Coverage.Reason.GAP && hole.to() == next.offsetFrom());
+                String length = duration((long) first - last);
+                silences.add(new Item(gap ? Kind.UNKNOWN : Kind.SILENCE, next.offsetFrom(), next.offsetFrom(), last, (long) first,
+                    Optional.empty(), gap ? length + " in no copy" : "no records for " + length, next.locator()));
             }
         }
         return silences.isEmpty() ? Optional.empty()

@@ -198,10 +198,10 @@ public final class QuorumHealth {
         }
     }
 
-    /** Whether two copies reach the end of the log, so that they were not taken one after the other from running nodes. */
+    /** Whether two copies end where the last voter does, so that they were not taken one after the other from running nodes. */
     private boolean othersEndTogether(Run end) {
         return history.series().current().stream().flatMap(copy -> lastRun(copy).stream())
-            .filter(run -> end.lastTimestamp() - run.lastTimestamp() <= Thresholds.SECOND).count() > 1;
+            .filter(run -> Math.abs(end.lastTimestamp() - run.lastTimestamp()) <= Thresholds.SECOND).count() > 1;
     }
 
     /** Whether the log shows that the node ran after its copy ends, which makes it an early copy. */

@@ -1,0 +1,57 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.production.Production;
+import kraftaudit.production.Quarter;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Copies that were taken at different times. The two days leave a gap from 2026-12-20 02:00 to 2026-12-21 12:00. */
+class CopyTimesTest {
+    @TempDir
+    static Path folder;
+
+    @BeforeAll
+    static void write() throws IOException {
+        Quarter.write(folder.resolve("days"), Production.settings("small", "noOpMs=600000"), List.of(1), IntStream.of(5, 8),
+            day -> { });
+    }
+
+    private static String ask(String line) {
+        return Ran.run(Stream.concat(Stream.of(line.split(" ")), Stream.of(folder.resolve("days").toString()))
+            .toArray(String[]::new)).out().replaceAll("\\s+", " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"incidents --at", "incidents --since", "changes --at", "changes --outages --since", "timeline --at"})
+    void aPeriodThatBeginsInAGapNamesIt(String question) {
+        String within = ask(question + " 2026-12-21T08:00");
+        assertTrue(within.contains("in no copy") && !within.contains("Nothing changed"), within);
+        assertFalse(ask(question + " 2026-12-21T14:00").contains("in no copy"));
+    }
+
+    @Test
+    void theVotersAtATimeInAGapAreUnknown() {
+        String within = ask("voters --at 2026-12-21T08:00");
+        assertTrue(within.contains("unknown no copy holds") && !within.contains("1, 2, 3 PROVEN"), within);
+        assertTrue(ask("voters --at 2026-12-21T14:00").contains("1, 2, 3 PROVEN"));
+    }
+
+    @Test
+    void nodesThatWereCopiedOneAfterTheOtherAreNoIncident() throws Exception {
+        Path hour = folder.resolve("hour");
+        Production.write(hour, Production.settings("small", "hours=1", "noOpMs=500"), week -> { });
+        assertEquals(List.of(), Ran.run("incidents", "--format", "csv", hour.toString()).csv());
+    }
+}
