@@ -44,7 +44,7 @@ class HistorySliceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, true", "11, true", "13, true", "16, true","36, true",  "1, false", "2, false"})
+    @CsvSource({"10, true", "11, true", "13, true", "16, true", "36, true",  "1, false", "2, false"})
     void plantedIncidentsComeWorstFirstAndRoutineIsNone(int seed, boolean planted) throws Exception {
         PlantedWeek.judge(seed, planted, folder);
     }

@@ -47,7 +47,7 @@ final class PlantedWeek {
                         // min ISR.
             found = found.stream().filter(one -> one.type() != Incident.Type.BELOW_MIN_ISR || one.milliseconds() > 22_000
                 || one.from().timestamp() >= first).toList();
-assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
+            assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
             assertEquals(planted, !capture.answers().headline().startsWith("No"), capture.answers().headline());

@@ -39,13 +39,13 @@ final class EpisodeGroup {
         other.episodes.forEach(this::add);
     }
 
-        EpisodeGroup only(Predicate<Episode> test) {
+    EpisodeGroup only(Predicate<Episode> test) {
         EpisodeGroup part = new EpisodeGroup(end);
         episodes.stream().filter(test).forEach(part::add);
         return part;
     }
 
-List<Episode> episodes() {
+    List<Episode> episodes() {
         return episodes;
     }
 

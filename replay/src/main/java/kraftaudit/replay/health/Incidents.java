@@ -146,8 +146,8 @@ public final class Incidents {
                     .filter(down -> trouble.from() - down.began().time() <= Thresholds.TOGETHER).ifPresent(involved::add);
             }
         }
-                troubles.addAll(lagging);
-for (EpisodeGroup group : harmless) {
+        troubles.addAll(lagging);
+        for (EpisodeGroup group : harmless) {
             Episode down = group.down();
             Incident.Type type = down.wasEndedBy(Cause.Type.UNREGISTERED) ? Incident.Type.BROKER_REMOVED
                 : down.began().type() == Cause.Type.REGISTERED ? Incident.Type.BROKER_ADDED : Incident.Type.RESTART;
@@ -163,7 +163,7 @@ for (EpisodeGroup group : harmless) {
             && restart.replicas().stream().allMatch(id -> id == down.node() || facts.downAt(id, down.from().offset()).isEmpty());
     }
 
-private void ofQuorum(Episode episode) {
+    private void ofQuorum(Episode episode) {
         Incident.Type type = switch (episode.type()) {
             case CONTROLLER_RESTART -> Incident.Type.RESTART;
             case VOTER_DOWN, VOTER_ENDS_EARLY -> Incident.Type.VOTERS_BEHIND;
