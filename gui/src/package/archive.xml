@@ -89,12 +89,6 @@
   </fileSets>
   <files>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/docs/changelog.md</source>
-      <destName>CHANGELOG.md</destName>
-      <outputDirectory/>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>${maven.multiModuleProjectDirectory}/audit/target/audit-${project.version}.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
