@@ -188,7 +188,9 @@ public final class UpgradeChecks {
         long outlived = end.entities(Kind.BROKER).filter(other -> other != broker).mapToLong(other ->
             Brokers.TRUE.equals(other.value(Brokers.FENCED)) ? other.origin(Brokers.FENCED).orElseThrow().timestamp()
                 : analysis.last().timestamp()).max().orElse(fenced.timestamp()) - fenced.timestamp();
-        if (outlived <= 0 && !fenced.checkpoint()) {
+                boolean othersRun = end.entities(Kind.BROKER).anyMatch(other ->
+                    Brokers.FALSE.equals(other.value(Brokers.FENCED)));
+        if (outlived <= 0 && !fenced.checkpoint() && !othersRun) {
             return;
         }
         int own = registrations().filter(one -> !one.controller() && one.node() == id).mapToInt(UpgradeChecks::supported).max()
@@ -198,7 +200,6 @@ public final class UpgradeChecks {
             return;
         }
         boolean needed = end.entities(Kind.PARTITION).anyMatch(partition -> partition.partitionState().replicas().has(id));
-        boolean othersRun = end.entities(Kind.BROKER).anyMatch(other -> Brokers.FALSE.equals(other.value(Brokers.FENCED)));
         if (outlived >= (needed ? LONG_GONE_MS : RESTART_MS) || othersRun && (asked || fenced.checkpoint() && !needed)) {
             blocks("broker " + id + " blocks the upgrade: it has been gone since " + (fenced.checkpoint() ? "before " : "")
                 + TimeWords.second(fenced.timestamp()) + ", and its registration allows no metadata.version above "
