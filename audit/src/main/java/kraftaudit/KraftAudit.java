@@ -14,6 +14,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.ClusterChanges;
+import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
@@ -101,14 +102,17 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     /**
-     * The metadata of a cluster at a moment: topics, partitions, settings, ACLs, users and nodes.
+     * The metadata of a cluster at a moment: topics, partitions, settings, ACLs, users and nodes. For a time whose records no
+     * copy holds (see {@link #coverage}), it is the last known state before it.
+
      *
      * @throws IOException if a file can no longer be read
      */
     public ClusterState state(CaptureHistory cluster, Moment at) throws IOException {
         Branch main = cluster.main().orElseThrow(() -> new IllegalArgumentException("no copy of this cluster holds a log"));
         try (StateFold fold = new StateFold(cluster, main, capture.schemas(), capture.profile())) {
-            fold.advance(at.highWatermark(cluster), Change.Listener.NONE);
+            long high = at.time(cluster).isPresent() ? KnownMoment.of(cluster, at).highWatermark() : Long.MAX_VALUE;
+            fold.advance(Math.min(high, at.highWatermark(cluster)), Change.Listener.NONE);
             return fold.state();
         }
     }

@@ -19,6 +19,7 @@ import kraftaudit.production.Mishap;
 import kraftaudit.production.Production;
 import kraftaudit.production.Replication;
 import kraftaudit.production.Week;
+import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Incident;
 
 /** A small week of routine with seeded incidents among it. The worst that was planted has to come first. */
@@ -43,10 +44,7 @@ final class PlantedWeek {
         });
         try (KraftAudit capture = KraftAudit.read(random.nextBoolean() ? folder : folder.resolve("controller-1"))) {
             List<Incident> found = capture.incidents(capture.clusters().get(0)).stream().filter(one -> !one.planned()).toList();
-                        // A follower lags for up to 22 seconds now and then. If a restart meets that, partitions are truly below
-                        // min ISR.
-            found = found.stream().filter(one -> one.type() != Incident.Type.BELOW_MIN_ISR || one.milliseconds() > 22_000
-                || one.from().timestamp() >= first).toList();
+                                    found = found.stream().filter(one -> !isLagDuringRestart(one)).toList();
             assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
@@ -54,7 +52,13 @@ final class PlantedWeek {
         }
     }
 
-    /** More routine: a broker joins, and partitions move to it. */
+        /** A follower lags for up to 22 seconds now and then. If a restart meets that, partitions are truly below min ISR. */
+    static boolean isLagDuringRestart(Incident incident) {
+        return incident.type() == Incident.Type.BELOW_MIN_ISR && incident.milliseconds() <= 22_000
+            && incident.episodes().get(0).trigger().type() == Cause.Type.CONTROLLED_SHUTDOWN;
+    }
+
+/** More routine: a broker joins, and partitions move to it. */
     private static void grow(Week week) {
         week.nodes.addBroker();
         int added = week.nodes.brokers.get(week.nodes.brokers.size() - 1);

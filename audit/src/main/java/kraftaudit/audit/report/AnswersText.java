@@ -191,7 +191,9 @@ public final class AnswersText {
     private static void incidents(Page page, Overview overview, int most) {
         List<Incident> incidents = overview.incidents();
         if (!incidents.isEmpty()) {
-            page.heading("Incidents" + (incidents.size() > most ? ", the worst " + most + " of " + incidents.size() : ""));
+            long open = incidents.stream().skip(most).filter(Incident::lasts).count();
+            page.heading("Incidents" + (incidents.size() > most ? ", the worst " + most + " of " + incidents.size() : "")
+                + (open > 0 ? " (" + open + " more not over)" : ""));
         }
         for (int i = 0; i < Math.min(most, incidents.size()); i++) {
             Incident incident = incidents.get(i);

@@ -9,8 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.answers.Moment;
+import kraftaudit.production.Agenda;
 import kraftaudit.production.Production;
 import kraftaudit.production.Quarter;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Kind;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +53,27 @@ class CopyTimesTest {
         assertTrue(ask("voters --at 2026-12-21T14:00").contains("1, 2, 3 PROVEN"));
     }
 
+        @Test
+    void anOnlyReplicaThatDiedInAGapReturnsWithoutAnUncleanElection() throws Exception {
+        Path series = folder.resolve("series");
+        Production.writeSeries(series, Production.settings("small", "noOpMs=600000", "elr=1"), week -> {
+            week.agenda.at(Quarter.time(6), () -> week.nodes.fence(110));
+            week.agenda.at(Quarter.time(6) + 13 * Agenda.HOUR, () -> week.nodes.start(110, false));
+        }, List.of(1), List.of(Quarter.time(5), Quarter.time(8)), day -> { });
+        String rows = Ran.run("incidents", "--format", "csv", series.toString()).out();
+        assertTrue(rows.contains("PARTITIONS_OFFLINE") && !rows.contains("UNCLEAN_ELECTION"), rows);
+    }
+
     @Test
+    void theLibraryGivesNoLaterStateForATimeInAGap() throws Exception {
+        try (KraftAudit capture = KraftAudit.read(folder.resolve("days"))) {
+            ClusterState state = capture.state(capture.clusters().get(0), Moment.parse("2026-12-21T08:00"));
+            assertTrue(state.entities(Kind.PARTITION).mapToLong(one ->
+                one.origin("isr").orElseThrow().timestamp()).max().orElseThrow() <= Quarter.time(5));
+        }
+    }
+
+@Test
     void nodesThatWereCopiedOneAfterTheOtherAreNoIncident() throws Exception {
         Path hour = folder.resolve("hour");
         Production.write(hour, Production.settings("small", "hours=1", "noOpMs=500"), week -> { });
