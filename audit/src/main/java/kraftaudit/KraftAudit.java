@@ -104,7 +104,6 @@ public final class KraftAudit implements AutoCloseable {
     /**
      * The metadata of a cluster at a moment: topics, partitions, settings, ACLs, users and nodes. For a time whose records no
      * copy holds (see {@link #coverage}), it is the last known state before it.
-
      *
      * @throws IOException if a file can no longer be read
      */

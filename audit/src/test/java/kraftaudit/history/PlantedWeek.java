@@ -44,21 +44,22 @@ final class PlantedWeek {
         });
         try (KraftAudit capture = KraftAudit.read(random.nextBoolean() ? folder : folder.resolve("controller-1"))) {
             List<Incident> found = capture.incidents(capture.clusters().get(0)).stream().filter(one -> !one.planned()).toList();
-                                    found = found.stream().filter(one -> !isLagDuringRestart(one)).toList();
+            boolean lagged = found.stream().anyMatch(PlantedWeek::isLagDuringRestart);
+            found = found.stream().filter(one -> !isLagDuringRestart(one)).toList();
             assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
-            assertEquals(planted, !capture.answers().headline().startsWith("No"), capture.answers().headline());
+            assertEquals(planted || lagged, !capture.answers().headline().startsWith("No"), capture.answers().headline());
         }
     }
 
-        /** A follower lags for up to 22 seconds now and then. If a restart meets that, partitions are truly below min ISR. */
+    /** A follower lags for up to 22 seconds now and then. If a restart meets that, partitions are truly below min ISR. */
     static boolean isLagDuringRestart(Incident incident) {
         return incident.type() == Incident.Type.BELOW_MIN_ISR && incident.milliseconds() <= 22_000
             && incident.episodes().get(0).trigger().type() == Cause.Type.CONTROLLED_SHUTDOWN;
     }
 
-/** More routine: a broker joins, and partitions move to it. */
+    /** More routine: a broker joins, and partitions move to it. */
     private static void grow(Week week) {
         week.nodes.addBroker();
         int added = week.nodes.brokers.get(week.nodes.brokers.size() - 1);

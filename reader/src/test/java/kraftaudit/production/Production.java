@@ -96,7 +96,7 @@ public final class Production {
     }
 
     /** Copies some nodes at each of several times, into a folder named after the day, and hands that folder over. */
-        public static void writeSeries(Path folder, Map<String, Integer> settings, Consumer<Week> story, List<Integer> nodes,
+    public static void writeSeries(Path folder, Map<String, Integer> settings, Consumer<Week> story, List<Integer> nodes,
         List<Long> times, Consumer<Path> taken) throws IOException {
         Production production = new Production(folder, settings);
         production.run(story, out -> {

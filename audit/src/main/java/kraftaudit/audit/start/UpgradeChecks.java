@@ -188,8 +188,8 @@ public final class UpgradeChecks {
         long outlived = end.entities(Kind.BROKER).filter(other -> other != broker).mapToLong(other ->
             Brokers.TRUE.equals(other.value(Brokers.FENCED)) ? other.origin(Brokers.FENCED).orElseThrow().timestamp()
                 : analysis.last().timestamp()).max().orElse(fenced.timestamp()) - fenced.timestamp();
-                boolean othersRun = end.entities(Kind.BROKER).anyMatch(other ->
-                    Brokers.FALSE.equals(other.value(Brokers.FENCED)));
+        boolean othersRun = end.entities(Kind.BROKER).anyMatch(other ->
+            Brokers.FALSE.equals(other.value(Brokers.FENCED)));
         if (outlived <= 0 && !fenced.checkpoint() && !othersRun) {
             return;
         }

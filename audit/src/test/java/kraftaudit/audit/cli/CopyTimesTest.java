@@ -53,7 +53,7 @@ class CopyTimesTest {
         assertTrue(ask("voters --at 2026-12-21T14:00").contains("1, 2, 3 PROVEN"));
     }
 
-        @Test
+    @Test
     void anOnlyReplicaThatDiedInAGapReturnsWithoutAnUncleanElection() throws Exception {
         Path series = folder.resolve("series");
         Production.writeSeries(series, Production.settings("small", "noOpMs=600000", "elr=1"), week -> {
@@ -73,7 +73,7 @@ class CopyTimesTest {
         }
     }
 
-@Test
+    @Test
     void nodesThatWereCopiedOneAfterTheOtherAreNoIncident() throws Exception {
         Path hour = folder.resolve("hour");
         Production.write(hour, Production.settings("small", "hours=1", "noOpMs=500"), week -> { });

@@ -155,7 +155,7 @@ public final class Incidents {
         }
     }
 
-        /** Then the incident is only what fell below min ISR. The partitions with one replica are offline in every restart. */
+    /** Then the incident is only what fell below min ISR. The partitions with one replica are offline in every restart. */
     private boolean metLaggingFollower(EpisodeGroup restart) {
         Episode down = restart.down();
         return restart.has(Episode.Type.OFFLINE) && !flaps.contains(restart)

@@ -83,13 +83,13 @@ final class Routine {
             && !(over && episode.lasts() && episode.type() == Episode.Type.OFFLINE);
     }
 
-        /** Whether a partition is below min ISR and lacks more replicas than one restart explains. */
+    /** Whether a partition is below min ISR and lacks more replicas than one restart explains. */
     static boolean lacksTwo(Episode episode) {
         return episode.type() == Episode.Type.BELOW_MIN_ISR
             && episode.state().replicaCount() - episode.state().adding().count() - episode.state().isrCount() > 1;
     }
 
-/** Whether a broker stopped in order or is new, came back, and did no more harm than its partitions are set up for. */
+    /** Whether a broker stopped in order or is new, came back, and did no more harm than its partitions are set up for. */
     static boolean isHarmless(EpisodeGroup group, Origin end) {
         Episode down = group.down();
         boolean wanted = switch (down.began().type()) {

@@ -80,7 +80,7 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
             return Election.CLEAN;
         }
         if (at.checkpoint() || before.leader() < 0 && before.get(PartitionState.LAST_KNOWN_ELR) == Value.UNKNOWN) {
-                        boolean only = !at.checkpoint() && after.replicaCount() == 1 && !changes(PartitionState.REPLICAS);
+            boolean only = !at.checkpoint() && after.replicaCount() == 1 && !changes(PartitionState.REPLICAS);
             return only ? Election.LAST_LEADER : Election.UNCLEAN;
         }
         return before.leader() < 0 && before.lastKnownEligible().count() == 1 && before.lastKnownEligible().has(leader)
