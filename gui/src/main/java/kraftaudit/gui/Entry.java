@@ -21,13 +21,13 @@ import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.timeline.FindingItems;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.timeline.Takeover;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
 import kraftaudit.gui.model.Session;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.health.Incident;
 
 /** An entry of the list on the left. */
 sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.Changed, Entry.Led, Entry.Noted, Entry.Doubt,
@@ -55,12 +55,8 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
     record Changed(Transition change, Optional<Found> lost) implements Entry {
     }
 
-    /**
-     * A leader took over.
-     *
-     * @param after such as {@code  after 43 s without records}; empty where the log went on at once
-     */
-    record Led(Item epoch, String after) implements Entry {
+    /** A leader took over. */
+    record Led(Takeover takeover) implements Entry {
     }
 
     /** All routine on one line. When open, its pieces follow. */
@@ -137,40 +133,18 @@ sealed interface Entry permits Entry.Heading, Entry.Found, Entry.Several, Entry.
                 || c.change() instanceof Transition.Voters voters && voters.difference().isPresent())
             .forEach(change -> places.put(new Changed(change, lost(change, found)),
             time(model, change.appended().timestamp(), change.offset())));
-        List<Item> leaders = model.whole().lanes().stream().filter(lane -> lane.name().equals("epochs"))
-            .flatMap(lane -> lane.items().stream())
-            .skip(1).filter(item -> item.label().contains("leader") && !isOfRollingRestart(model, item))
-            .filter(item -> !followsGap(model, item)).toList();
+        List<Takeover> leaders = Takeover.of(model.whole(), model.report().analysis());
         if (leaders.size() <= MOST_LEADERS) {
-            leaders.forEach(epoch -> places.put(new Led(epoch, silence(model, epoch)),
-                time(model, epoch.timestampFrom(), epoch.offsetFrom())));
+            leaders.forEach(leader -> places.put(new Led(leader),
+                time(model, leader.item().timestampFrom(), leader.item().offsetFrom())));
         }
         return places.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
-    }
-
-    /** After a gap the lane begins again, whether or not the leader has changed. */
-    private static boolean followsGap(ClusterViewModel model, Item epoch) {
-        return model.report().cluster().main().stream().flatMap(main -> main.held().gaps().stream())
-            .anyMatch(gap -> gap.endOffset() == epoch.offsetFrom());
-    }
-
-    /** The leader changes when it stops, a little before the log shows its restart. */
-    private static boolean isOfRollingRestart(ClusterViewModel model, Item epoch) {
-        return model.report().analysis().incidents().stream().anyMatch(routine -> routine.type() == Incident.Type.ROLLING_RESTART
-            && epoch.timestampFrom() >= routine.from().timestamp() - 60_000 && epoch.offsetFrom() <= routine.until().offset());
     }
 
     private static Optional<Found> lost(Transition change, List<Found> found) {
         return change.status() != Status.LOST ? Optional.empty() : found.stream()
             .filter(one -> one.finding().severity() == Severity.NOTE && one.item().filter(item ->
                 item.status().equals(Optional.of(Status.LOST)) && item.offsetFrom() == change.offset()).isPresent()).findFirst();
-    }
-
-    private static String silence(ClusterViewModel model, Item epoch) {
-        return model.whole().lanes().stream().filter(lane -> lane.name().equals("silences"))
-            .flatMap(lane -> lane.items().stream())
-            .filter(item -> item.offsetFrom() == epoch.offsetFrom())
-            .map(item -> " after " + item.label().replace("no records for ", "") + " without records").findFirst().orElse("");
     }
 
     /** The time if it is known: lost records are older than the records that replaced them, even at higher offsets. */

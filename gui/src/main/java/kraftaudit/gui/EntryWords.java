@@ -8,6 +8,9 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.report.VoterChangesText;
+import kraftaudit.audit.timeline.ClusterLanes;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Takeover;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.event.Voter;
@@ -53,10 +56,13 @@ record EntryWords(String what, String when, String whole) {
             return new EntryWords(trouble.what(), trouble.when(), trouble.parts());
         }
         if (entry instanceof Entry.Led led) {
-            String leader = led.epoch().label().replaceFirst(".*leader ", "Controller ");
-            return new EntryWords(leader + " took over" + led.after(),
-                line(led.epoch().timestampFrom(), "offset " + Digits.grouped(led.epoch().offsetFrom()) + "  "
-                + led.epoch().label().replaceFirst(" ·.*", "")), led.epoch().text());
+            Takeover takeover = led.takeover();
+            Item item = takeover.item();
+            String after = takeover.silence().isEmpty() ? ""
+                : " after " + ClusterLanes.duration(takeover.silence().getAsLong()) + " without records";
+            return new EntryWords("Controller " + takeover.leader() + " took over" + after,
+                line(item.timestampFrom(), "offset " + Digits.grouped(item.offsetFrom()) + "  epoch " + takeover.epoch()),
+                item.text());
         }
         Session.Note note = ((Entry.Noted) entry).note();
         return new EntryWords(note.text(), "after offset " + Digits.grouped(note.offset() - 1),

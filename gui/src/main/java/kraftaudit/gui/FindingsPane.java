@@ -27,6 +27,7 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
@@ -131,7 +132,7 @@ final class FindingsPane extends VBox {
         } else if (entry instanceof Entry.Changed changed) {
             itemOf(changed.change()).ifPresentOrElse(model::show, () -> model.go(changed.change().offset() + 1));
         } else if (entry instanceof Entry.Led led) {
-            model.show(led.epoch());
+            model.show(led.takeover().item());
         } else if (entry instanceof Trouble trouble) {
             trouble.show(model);
         } else if (entry instanceof Entry.Noted noted) {
@@ -153,7 +154,7 @@ final class FindingsPane extends VBox {
         Optional<Status> status = Optional.of(change.status());
         Kind kind = change.change() instanceof Transition.Voters ? Kind.VOTERS : Kind.LEVEL;
         return model.whole().lanes().stream()
-            .filter(lane -> kind == Kind.VOTERS ? lane.name().startsWith("voters") : lane.name().startsWith("kraft.version"))
+            .filter(lane -> lane.subject().is(kind == Kind.VOTERS ? Subject.Type.VOTER_SETS : Subject.Type.KRAFT_VERSION))
             .flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == kind && item.offsetFrom() == change.offset() && item.status().equals(status))
             .findFirst();
@@ -178,7 +179,7 @@ final class FindingsPane extends VBox {
 
     private boolean isOf(Entry entry, Item item) {
         return entry instanceof Entry.Found found && found.item().equals(Optional.of(item)) || entry instanceof Entry.Led led
-            && led.epoch().equals(item)
+            && led.takeover().item().equals(item)
             || entry instanceof Trouble trouble && trouble.worst().equals(Optional.of(item))
             || entry instanceof Entry.Changed changed && (itemOf(changed.change()).equals(Optional.of(item))
             || changed.lost().flatMap(Entry.Found::item).equals(Optional.of(item)));

@@ -4,7 +4,9 @@ import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.report.Glossary;
+import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.replay.Status;
 
@@ -40,7 +42,7 @@ final class HoverCard extends VBox {
      */
     void show(Item item, Row row, long time, double x, double y) {
         String label = item.label().isEmpty() ? item.kind().words() : item.label();
-        title.setText(CanvasPen.printable(label.startsWith("{") ? "Voters " + label : label));
+        title.setText(CanvasPen.printable(item.kind() == Kind.VOTERS ? "Voters " + label : label));
         when.setText(Digits.clock(time) + (item.isPlaced() ? "  offset " + Digits.grouped(item.offsetFrom())
             + (item.offsetTo() > item.offsetFrom() + 1 ? " to " + Digits.grouped(item.offsetTo() - 1) : "") : ""));
         where.setText(CanvasPen.printable(row.name() + item.status().map(status -> " · " + status).orElse("")));
@@ -57,7 +59,7 @@ final class HoverCard extends VBox {
     /** The word that a newcomer may not know. */
     private static Optional<String> term(Item item) {
         return switch (item.kind()) {
-            case FENCED -> Optional.of(item.label());
+            case FENCED -> item.fact() instanceof Fact.Phase broker ? Optional.of(broker.phase().name()) : Optional.empty();
             case LEADERLESS -> Optional.of("partition leaders");
             case SILENCE -> Optional.of("silence");
             case UNCLEAN_LEADER -> Optional.of(item.kind().words());

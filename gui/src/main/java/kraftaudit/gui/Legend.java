@@ -45,7 +45,7 @@ final class Legend extends FlowPane {
     private static Set<Look> looks(Lane lane) {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         // Every log begins with two records under the voters of the zero checkpoint, too narrow to see.
-        lane.items().stream().limit(ENOUGH).filter(item -> !item.label().endsWith("by the zero checkpoint"))
+        lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
             .map(item -> Look.of(item, 0)).filter(SILENT::contains).forEach(looks::add);
         return looks;
     }

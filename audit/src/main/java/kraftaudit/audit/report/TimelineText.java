@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.BrokerLanes;
@@ -18,10 +19,10 @@ import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.audit.timeline.Strip;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.timeline.Viewport;
-import kraftaudit.replay.copy.LogState;
 
 /** {@code timeline} for a terminal: the lanes in plain characters, and below them what happened in the order of the log. */
 public final class TimelineText {
@@ -33,8 +34,6 @@ public final class TimelineText {
         Kind.SILENCE, Kind.LEADERLESS, Kind.UNDER_MIN_ISR, Kind.UNCLEAN_LEADER, Kind.ONLINE, Kind.FENCED,
         Kind.STARTING_OR_STOPPING, Kind.CREATED, Kind.CHANGED, Kind.DELETED);
 
-    /** Levels whose changes are listed; the others are on the lanes and in the CSV. */
-    private static final List<String> LEVELS = List.of("kraft.version", LogState.METADATA_VERSION, "cluster id");
 
     private TimelineText() {
     }
@@ -104,8 +103,8 @@ public final class TimelineText {
     /** The title, with enough detail to tell rows apart. */
     private static String name(Row row) {
         String detail = row.detail();
-        if (detail.startsWith(Timeline.ONLY_ON)) {
-            return row.title() + " (" + detail.substring(Timeline.ONLY_ON.length()) + ")";
+        if (row.onlyOn().isPresent()) {
+            return row.title() + " (" + English.and(row.onlyOn().get()) + ")";
         }
         return switch (row.group()) {
             case VOTERS -> row.name().length() > row.title().length() ? row.title() + " " + cut(detail, 10).strip() : row.title();
@@ -141,9 +140,9 @@ public final class TimelineText {
     static void events(Page page, Timeline timeline, Optional<Period> part) {
         List<Happening> all = new ArrayList<>();
         for (Lane lane : timeline.lanes()) {
-            boolean each = switch (lane.group()) {
-                case VOTERS -> lane.name().startsWith("voters");
-                case LEVELS -> LEVELS.stream().anyMatch(lane.name()::startsWith);
+            // Single voters and the other features are on the lanes and in the CSV.
+            boolean each = switch (lane.subject().type()) {
+                case VOTER, FEATURE -> false;
                 default -> true;
             };
             for (Item item : lane.items()) {
@@ -200,7 +199,7 @@ public final class TimelineText {
 
     private static List<String> row(Happening happening) {
         Item item = happening.item();
-        boolean cluster = happening.lane().group() == Group.CLUSTER && !happening.lane().name().startsWith("broker ");
+        boolean cluster = happening.lane().subject().is(Subject.Type.CLUSTER);
         String lane = cluster ? "cluster" : happening.lane().copy().isEmpty() ? happening.lane().name() : happening.lane().copy();
         String status = item.status().map(s -> ", " + s).orElse("");
         return List.of(item.isPlaced() ? Long.toString(item.offsetFrom()) : "", Times.local(item.timestampFrom()).orElse(""),

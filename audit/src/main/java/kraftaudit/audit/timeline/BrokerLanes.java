@@ -48,7 +48,7 @@ public final class BrokerLanes {
         }
         order.retainAll(phases.keySet());
         order.addAll(phases.keySet());
-        return order.stream().map(id -> ClusterLanes.lane("broker " + id, clock,
+        return order.stream().map(id -> ClusterLanes.lane(Subject.Type.BROKER, "broker " + id, clock,
             items(phases.get(id), ClusterLanes.during(trouble.getOrDefault(id, List.of())), ClusterLanes.end(analysis), copy)))
             .toList();
     }
@@ -68,17 +68,14 @@ public final class BrokerLanes {
                 };
                 items.add(new Item(kind, first, until.offset(), from.timestamp(), until.timestamp(), Optional.empty(),
                     phase.name().toLowerCase(Locale.ROOT).replace('_', ' '), Locator.offset(copy, first), 1, phase.isDown()
-                    && !inTrouble.test(from.offset())));
+                    && !inTrouble.test(from.offset()), new Fact.Phase(phase)));
             }
         }
         return items;
     }
 
     static boolean isOne(Lane lane) {
-        return !lane.items().isEmpty() && switch (lane.items().get(0).kind()) {
-            case ONLINE, FENCED, STARTING_OR_STOPPING -> true;
-            default -> false;
-        };
+        return lane.subject().is(Subject.Type.BROKER) && !lane.items().isEmpty();
     }
 
     /** The brokers that need no lane of their own; empty in a small cluster. */
@@ -93,7 +90,7 @@ public final class BrokerLanes {
         List<Item> items = rest.stream().flatMap(lane -> lane.items().stream().filter(item -> item.kind() != Kind.ONLINE)
             .map(item -> new Item(item.kind(), item.offsetFrom(), item.offsetTo(), item.timestampFrom(), item.timestampTo(),
             item.status(),
-                lane.name() + " " + item.label(), item.locator(), 1, item.planned()))).toList();
+                lane.name() + " " + item.label(), item.locator(), 1, item.planned(), item.fact()))).toList();
         return Optional.of(new Others(ClusterLanes.lane(rest.size() + (rest.size() < all ? " other" : "") + " brokers",
             timeline.clock(), items), rest));
     }

@@ -89,12 +89,16 @@ public final class ClusterLanes implements Change.Listener {
     }
 
     static Lane lane(String name, Clock clock, List<Item> items) {
-        return new Lane(Group.CLUSTER, name, name, "", "", clock, items);
+        return lane(Subject.Type.CLUSTER, name, clock, items);
+    }
+
+    static Lane lane(Subject.Type type, String name, Clock clock, List<Item> items) {
+        return new Lane(Subject.of(type), name, name, "", "", clock, items);
     }
 
     /** The pauses between the last record of one leader and the first of the next, and the times that no copy holds. */
     private Optional<Lane> silences() {
-        Optional<Lane> epochs = timeline.lanes().stream().filter(lane -> lane.name().equals("epochs")).findFirst();
+        Optional<Lane> epochs = timeline.lanes().stream().filter(lane -> lane.subject().isMain(Subject.Type.EPOCHS)).findFirst();
         List<Item> silences = new ArrayList<>();
         for (int i = 1; epochs.isPresent() && i < epochs.get().items().size(); i++) {
             Item next = epochs.get().items().get(i);
@@ -111,7 +115,7 @@ public final class ClusterLanes implements Change.Listener {
             }
         }
         return silences.isEmpty() ? Optional.empty()
-            : Optional.of(new Lane(Group.QUORUM, "epochs", "silences", "with leaders", "", clock, silences));
+            : Optional.of(new Lane(Subject.of(Subject.Type.SILENCES), "epochs", "silences", "with leaders", "", clock, silences));
     }
 
     /** Such as {@code 46 s} or {@code 12 min}. */
@@ -151,7 +155,7 @@ public final class ClusterLanes implements Change.Listener {
                 if (count > 0 && until.offset() > offset(from)) {
                     items.add(new Item(kind, offset(from), until.offset(), from.timestamp(), until.timestamp(), Optional.empty(),
                         English.count(count, "partition") + " " + kind.words(), Locator.offset(copy, offset(from)), count / most,
-                        !inTrouble.test(until.offset() - 1)));
+                        !inTrouble.test(until.offset() - 1), new Fact.Partitions(count)));
                 }
                 first = next;
             }

@@ -11,11 +11,11 @@ import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.Status;
 
 /** For every copy: what it holds and on which branch, its segments, checkpoints and damage. */
 final class CopyLanes {
@@ -30,10 +30,10 @@ final class CopyLanes {
             String detail = line.isEmpty() ? "no record" : line.startOffset() + " … " + (line.endOffset() - 1);
             Optional<Branch> branch = clocks.branchOf(copy);
             Clock clock = branch.map(clocks::of).orElse(new Clock.Builder().build());
-            lanes.add(new Lane(Group.COPIES, name, "log", detail, name, clock, log(history, copy, branch)));
-            lanes.add(new Lane(Group.COPIES, name, "segments", detail, name, clock, segments(copy)));
-            lanes.add(new Lane(Group.COPIES, name, "checkpoints", detail, name, clock, checkpoints(copy)));
-            lanes.add(new Lane(Group.COPIES, name, "damage", detail, name, clock, damage(copy)));
+            lanes.add(new Lane(Subject.of(Subject.Type.LOG), name, "log", detail, name, clock, log(history, copy, branch)));
+            lanes.add(new Lane(Subject.of(Subject.Type.FILES), name, "segments", detail, name, clock, segments(copy)));
+            lanes.add(new Lane(Subject.of(Subject.Type.FILES), name, "checkpoints", detail, name, clock, checkpoints(copy)));
+            lanes.add(new Lane(Subject.of(Subject.Type.FILES), name, "damage", detail, name, clock, damage(copy)));
         }
         return lanes;
     }

@@ -50,7 +50,7 @@ public record Ending(Map<String, List<Last>> byRow) {
             case CLUSTER -> items.subList(Math.max(0, items.size() - 1), items.size()).stream().filter(item -> lasts(item, end))
                 .toList();
             case QUORUM -> items.subList(Math.max(0, items.size() - 1), items.size()).stream()
-                .filter(item -> lane.name().equals("epochs") && isShort(timeline, lane, item)).toList();
+                .filter(item -> lane.subject().isMain(Subject.Type.EPOCHS) && isShort(timeline, lane, item)).toList();
             default -> List.of();
         };
     }
@@ -108,12 +108,12 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     /** Such as {@code 21 without leader}, {@code shut down} or {@code leader 3}. */
     private static String words(Item item) {
-        String words = switch (item.kind()) {
-            case LEADERLESS -> item.label().replaceFirst(" .*", " without leader");
-            case UNDER_MIN_ISR -> item.label().replaceFirst(" .*", " below min ISR");
-            default -> item.label().replaceFirst(".* · ", "");
-        };
-        return words.length() <= MOST_LETTERS ? words : words.replaceFirst(" .*", "");
+        if (item.fact() instanceof Fact.Partitions partitions) {
+            String words = partitions.count() + (item.kind() == Kind.LEADERLESS ? " without leader" : " below min ISR");
+            return words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
+        }
+        return item.fact() instanceof Fact.Epoch epoch && epoch.leader().isPresent() ? "leader " + epoch.leader().getAsInt()
+            : item.label();
     }
 
     /** The item at a distance from the end of the axis, in pixels. */

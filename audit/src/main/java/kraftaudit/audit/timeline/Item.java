@@ -17,13 +17,20 @@ import kraftaudit.replay.Status;
  * @param locator       where the capture shows it
  * @param share         the part of the row's height that it takes; 1 for all of it
  * @param planned       whether it is part of routine
+ * @param fact          the values that the label names
  */
 public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
-                   String label, Locator locator, double share, boolean planned) {
+                   String label, Locator locator, double share, boolean planned, Fact fact) {
     public Item {
         if (offsetFrom < -1 || offsetTo < offsetFrom) {
             throw new IllegalArgumentException("item from " + offsetFrom + " to " + offsetTo);
         }
+    }
+
+    /** An item without a fact. */
+    public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
+        String label, Locator locator, double share, boolean planned) {
+        this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, planned, Fact.NONE);
     }
 
     /** An item that is not routine. */
@@ -36,6 +43,10 @@ public record Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom
     public Item(Kind kind, long offsetFrom, long offsetTo, long timestampFrom, long timestampTo, Optional<Status> status,
         String label, Locator locator) {
         this(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, 1);
+    }
+
+    Item with(Fact other) {
+        return new Item(kind, offsetFrom, offsetTo, timestampFrom, timestampTo, status, label, locator, share, planned, other);
     }
 
     /** Whether it has a place on the axis. */

@@ -15,7 +15,7 @@ public final class Lane {
     /** Number of items that one entry of the next coarser level stands for. */
     private static final int FAN = 32;
 
-    private final Group group;
+    private final Subject subject;
     private final String row;
     private final String name;
     private final String detail;
@@ -32,8 +32,8 @@ public final class Lane {
      * @param copy   name of the copy; empty if the lane is about the cluster
      * @param clock  for items without a timestamp
      */
-    Lane(Group group, String row, String name, String detail, String copy, Clock clock, List<Item> items) {
-        this.group = group;
+    Lane(Subject subject, String row, String name, String detail, String copy, Clock clock, List<Item> items) {
+        this.subject = subject;
         this.row = row;
         this.name = name;
         this.detail = detail;
@@ -49,17 +49,22 @@ public final class Lane {
     }
 
     Lane with(Clock other) {
-        return new Lane(group, row, name, detail, copy, other, items);
+        return new Lane(subject, row, name, detail, copy, other, items);
     }
 
     Lane filtered(Predicate<Item> wanted) {
         List<Item> kept = items.stream().filter(wanted).toList();
-        return kept.size() == items.size() ? this : new Lane(group, row, name, detail, copy, clock, kept);
+        return kept.size() == items.size() ? this : new Lane(subject, row, name, detail, copy, clock, kept);
     }
 
     /** The heading above it. */
     public Group group() {
-        return group;
+        return subject.group();
+    }
+
+    /** What it is about. */
+    public Subject subject() {
+        return subject;
     }
 
     /** Name of the row; lanes with the same row are drawn over each other. */

@@ -22,14 +22,14 @@ public final class LevelLanes {
         List<Lane> lanes = new ArrayList<>();
         for (Branch branch : history.branches()) {
             LogState state = branch.state();
-            add(lanes, history, branch, clocks, "kraft.version", withDefault(state.kraftVersion(), 0),
-                Kind.LEVEL, LevelLanes::kraftVersion);
-            add(lanes, history, branch, clocks, LogState.METADATA_VERSION, state.features().get(LogState.METADATA_VERSION),
-                Kind.LEVEL, level -> words(LogState.METADATA_VERSION, level));
-            add(lanes, history, branch, clocks, "cluster id", state.clusterId(), Kind.CLUSTER_ID, Function.identity());
+            add(lanes, history, branch, clocks, Subject.Type.KRAFT_VERSION, "kraft.version",
+                withDefault(state.kraftVersion(), 0), LevelLanes::kraftVersion);
+            add(lanes, history, branch, clocks, Subject.Type.METADATA_VERSION, LogState.METADATA_VERSION,
+                state.features().get(LogState.METADATA_VERSION), level -> words(LogState.METADATA_VERSION, level));
+            add(lanes, history, branch, clocks, Subject.Type.CLUSTER_ID, "cluster id", state.clusterId(), Function.identity());
             state.features().forEach((name, steps) -> {
                 if (!name.equals(LogState.METADATA_VERSION)) {
-                    add(lanes, history, branch, clocks, name, steps, Kind.LEVEL, level -> words(name, level));
+                    add(lanes, history, branch, clocks, Subject.Type.FEATURE, name, steps, level -> words(name, level));
                 }
             });
         }
@@ -58,8 +58,9 @@ public final class LevelLanes {
             : s).toList());
     }
 
-    private static <T> void add(List<Lane> lanes, CaptureHistory history, Branch branch, Clocks clocks, String name,
-        Steps<T> steps, Kind kind, Function<T, String> words) {
+    private static <T> void add(List<Lane> lanes, CaptureHistory history, Branch branch, Clocks clocks, Subject.Type type,
+        String name, Steps<T> steps, Function<T, String> words) {
+        Kind kind = type == Subject.Type.CLUSTER_ID ? Kind.CLUSTER_ID : Kind.LEVEL;
         List<Item> items = new ArrayList<>();
         long first = branch.forkOffset().orElse(-1);
         for (int i = 0; i < steps.steps().size(); i++) {
@@ -81,7 +82,8 @@ public final class LevelLanes {
             String of = Timeline.ofBranch(branch);
             String row = of.isEmpty() ? name : name + ", " + of;
             boolean noRecord = kind == Kind.CLUSTER_ID && items.isEmpty();
-            lanes.add(new Lane(Group.LEVELS, row, row, noRecord ? "no ClusterIdRecord" : of, "", clocks.of(branch), items));
+            lanes.add(new Lane(Subject.of(type, branch), row, row, noRecord ? "no ClusterIdRecord" : of, "", clocks.of(branch),
+                items));
         }
     }
 

@@ -119,7 +119,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     /** Covers the part that nothing proves, so that no bar there looks like a fact. */
     private void doubt(Pen pen, double y, double height) {
         for (Lane lane : timeline.lanes()) {
-            if (lane.name().equals(QuorumLanes.PROVEN)) {
+            if (lane.subject().is(Subject.Type.PROVEN)) {
                 lane.items().stream().filter(item -> item.kind() == Kind.UNPROVEN).forEach(item -> {
                     double from = Math.max(0, viewport.x(lane.from(item, viewport.axis())));
                     double to = Math.min(viewport.width(), viewport.x(lane.to(item, viewport.axis())));
@@ -253,7 +253,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         }
 
         private void label(double top, double bar, double nextLeft) {
-            if (look.form() != Look.Form.BAR && look != Look.DEAD_BRANCH || bar < 10 || lane.name().equals(QuorumLanes.PROVEN)) {
+            if (look.form() != Look.Form.BAR && look != Look.DEAD_BRANCH || bar < 10
+                || lane.subject().is(Subject.Type.PROVEN)) {
                 return;
             }
             double left = Math.max(x1, gutter) + 5;
@@ -268,7 +269,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
             boolean counts = look == Look.EPOCH || look == Look.NEXT_EPOCH || isCount();
             if (counts && fitted.length() < text.length()) {
                 // The number says more than the first letters of the words.
-                String number = text.replaceAll("^\\D*?(-?[0-9]+).*", "$1");
+                String number = item.fact() instanceof Fact.Epoch epoch ? Integer.toString(epoch.epoch())
+                    : item.fact() instanceof Fact.Partitions partitions ? Integer.toString(partitions.count()) : "";
                 fitted = Widths.of(number, LABEL_SIZE) <= room ? number : "";
             }
             if (!fitted.isEmpty() && (fitted.length() == text.length() || fitted.length() > 6 || counts)) {

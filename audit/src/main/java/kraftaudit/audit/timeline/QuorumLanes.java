@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.answers.Leader;
@@ -20,7 +21,7 @@ import kraftaudit.replay.copy.LogState;
 /** Epochs with their leaders on every branch, and what is proven on the main branch. */
 final class QuorumLanes {
     /** Name of the lane that shows what is proven. */
-    static final String PROVEN = "proven high watermark";
+    private static final String PROVEN = "proven high watermark";
 
     private QuorumLanes() {
     }
@@ -32,8 +33,9 @@ final class QuorumLanes {
         }
         history.main().ifPresent(main -> {
             String detail = "at least " + main.provenEnd() + " of " + main.held().endOffset();
-            lanes.add(new Lane(Group.QUORUM, PROVEN, PROVEN, detail, "", clocks.of(main), extents(main, clocks)));
-            lanes.add(new Lane(Group.QUORUM, PROVEN, "proofs", detail, "", clocks.of(main), proofs(main)));
+            lanes.add(new Lane(Subject.of(Subject.Type.PROVEN), PROVEN, PROVEN, detail, "", clocks.of(main),
+                extents(main, clocks)));
+            lanes.add(new Lane(Subject.of(Subject.Type.PROOFS), PROVEN, "proofs", detail, "", clocks.of(main), proofs(main)));
         });
         return lanes;
     }
@@ -55,8 +57,10 @@ final class QuorumLanes {
             }
             long from = Math.max(range.baseOffset(), fork);
             Optional<LogState.Sourced> leader = Optional.ofNullable(leaders.get(range.epoch()));
-            String label = "epoch " + range.epoch()
-                + Optional.ofNullable(known.get(range.epoch())).map(l -> " · leader " + l.id()).orElse("");
+            Fact.Epoch epoch = new Fact.Epoch(range.epoch(), known.containsKey(range.epoch())
+                ? OptionalInt.of(known.get(range.epoch()).id()) : OptionalInt.empty());
+            String label = "epoch " + epoch.epoch()
+                + (epoch.leader().isPresent() ? " · leader " + epoch.leader().getAsInt() : "");
             long begun = leader.filter(l -> l.event().at().offset() == range.baseOffset()).map(l -> l.event().at().timestamp())
                 .orElse(-1L);
             Optional<LogState.Sourced> next = i + 1 < ranges.size()
@@ -69,11 +73,12 @@ final class QuorumLanes {
                 ? branch.isProven(from) ? Status.PROVEN : Status.UNPROVEN
                 : history.statusOfAll(from, range.endOffset(), range.epoch());
             items.add(new Item(Kind.EPOCH, from, range.endOffset(), from == range.baseOffset() ? begun : -1, ended,
-                Optional.of(status), label, locator));
+                Optional.of(status), label, locator).with(epoch));
         }
         String of = Timeline.ofBranch(branch);
         String name = of.isEmpty() ? "epochs" : "epochs, " + of;
-        return new Lane(Group.QUORUM, name, name, of.isEmpty() ? "with leaders" : of, "", clocks.of(branch), items);
+        return new Lane(Subject.of(Subject.Type.EPOCHS, branch), name, name, of.isEmpty() ? "with leaders" : of, "",
+            clocks.of(branch), items);
     }
 
     private static List<Item> extents(Branch main, Clocks clocks) {

@@ -60,7 +60,7 @@ final class RecordLanes {
         if (!items.isEmpty()) {
             String of = Timeline.ofBranch(branch);
             String row = of.isEmpty() ? name : name + ", " + of;
-            lanes.add(new Lane(Group.RECORDS, row, row, of, "", clocks.of(branch), items));
+            lanes.add(new Lane(Subject.of(Subject.Type.RECORDS, branch), row, row, of, "", clocks.of(branch), items));
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -40,20 +41,27 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
 
     /** Node id of the voter or observer that the row is about; empty for other rows. */
     public OptionalInt voter() {
-        String[] words = name.split(" ");
-        return group == Group.VOTERS && words.length > 1 && words[1].matches("[0-9]{1,9}")
-            && (words[0].equals("voter") || words[0].equals("observer"))
-            ? OptionalInt.of(Integer.parseInt(words[1])) : OptionalInt.empty();
+        return lanes.stream().flatMapToInt(lane -> lane.subject().voter().stream()).findFirst();
+    }
+
+    /** Whether one of its lanes has this type. */
+    public boolean has(Subject.Type type) {
+        return lanes.stream().anyMatch(lane -> lane.subject().is(type));
+    }
+
+    /** The copies that hold the branch that the row is about; empty unless that is another one than the main branch. */
+    public Optional<List<String>> onlyOn() {
+        return lanes.stream().findFirst().flatMap(lane -> lane.subject().onlyOn());
     }
 
     /** Whether the curve of the proven high watermark is drawn on this row. */
     public boolean hasCurve() {
-        return lanes.stream().anyMatch(lane -> lane.name().equals("proofs"));
+        return has(Subject.Type.PROOFS);
     }
 
     /** Whether it is about the main branch. Copies and findings say themselves what is proven. */
     boolean isOfMain() {
-        return group != Group.FINDINGS && group != Group.COPIES && !detail.startsWith(Timeline.ONLY_ON);
+        return group != Group.FINDINGS && group != Group.COPIES && onlyOn().isEmpty();
     }
 
     /** Height in pixels. */

@@ -35,10 +35,8 @@ public final class Strip {
     private static void draw(char[] cells, double x1, double x2, Item item, Look look, int count) {
         int from = Math.min(cells.length - 1, Math.max(0, (int) Math.floor(x1)));
         int to = look.form().isMark() ? from + 1 : Math.min(cells.length, Math.max(from + 1, (int) Math.ceil(x2 - 1e-9)));
-        boolean epoch = look == Look.EPOCH || look == Look.NEXT_EPOCH;
-        String digits = item.label().replaceAll("^epoch -?([0-9]+).*", "$1");
-        char sign = epoch && !digits.isEmpty() && Character.isDigit(digits.charAt(digits.length() - 1))
-            ? digits.charAt(digits.length() - 1) : sign(look);
+        char sign = (look == Look.EPOCH || look == Look.NEXT_EPOCH) && item.fact() instanceof Fact.Epoch epoch
+            ? Character.forDigit(Math.abs(epoch.epoch() % 10), 10) : sign(look);
         Arrays.fill(cells, from, to, sign);
         boolean says = look == Look.LEVEL || look == Look.CLUSTER_ID || look == Look.VOTERS || look == Look.PENDING
             && item.kind() == Kind.VOTERS;

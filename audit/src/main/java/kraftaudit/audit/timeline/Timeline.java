@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.Period;
@@ -69,7 +70,7 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
             byClock.computeIfAbsent(its, clock -> new ArrayList<>()).add(finding);
         }
         return byClock.entrySet().stream().filter(e -> !e.getValue().isEmpty()).map(
-            e -> new Lane(Group.FINDINGS, "findings", "findings", "", "", e.getKey(), e.getValue())).toList();
+            e -> new Lane(Subject.of(Subject.Type.FINDINGS), "findings", "findings", "", "", e.getKey(), e.getValue())).toList();
     }
 
     /** A timeline of these lanes. */
@@ -137,8 +138,12 @@ public record Timeline(String clusterId, List<Lane> lanes, long offsetFrom, long
 
     /** The exclusive end of the main branch; 0 if there is none. */
     long mainEnd() {
-        return lanes.stream().filter(lane -> lane.name().equals(QuorumLanes.PROVEN)).flatMap(lane -> lane.items().stream())
-            .mapToLong(Item::offsetTo).max().orElse(0);
+        return items(Subject.Type.PROVEN).mapToLong(Item::offsetTo).max().orElse(0);
+    }
+
+    /** The items of the main branch on lanes of a type. */
+    Stream<Item> items(Subject.Type type) {
+        return lanes.stream().filter(lane -> lane.subject().isMain(type)).flatMap(lane -> lane.items().stream());
     }
 
     /** Number of items on all lanes. */

@@ -115,7 +115,7 @@ public final class TimelineSvg {
     private static String description(Picture picture) {
         StringBuilder text = new StringBuilder(range(picture)).append(". ");
         for (Lane lane : picture.timeline().lanes()) {
-            if (lane.group() == Group.FINDINGS || lane.name().startsWith("voters")) {
+            if (lane.group() == Group.FINDINGS || lane.subject().is(Subject.Type.VOTER_SETS)) {
                 text.append(lane.name()).append(": ");
                 lane.items().stream().limit(20).forEach(item -> text.append(item.text()).append("; "));
                 if (lane.items().size() > 20) {

@@ -43,7 +43,8 @@ final class VoterLanes {
             String name = of.isEmpty() ? "voters" : "voters, " + of;
             List<Item> sets = voters.sets(branch);
             if (!sets.isEmpty()) {
-                lanes.add(new Lane(Group.VOTERS, name, name, of.isEmpty() ? "the whole set" : of, "", clocks.of(branch), sets));
+                lanes.add(new Lane(Subject.of(Subject.Type.VOTER_SETS, branch), name, name, of.isEmpty() ? "the whole set" : of,
+                    "", clocks.of(branch), sets));
             }
             if (branch.isMain()) {
                 voters.ofMain(branch);
@@ -60,8 +61,8 @@ final class VoterLanes {
                 String name = (row + " " + directory).trim();
                 // Only a node with several directories needs their ids to be told apart.
                 boolean only = voters.items.keySet().stream().filter(other -> other.id() == key.id()).count() == 1;
-                lanes.add(new Lane(Group.VOTERS, only ? row : name, name, only ? "" : directory.isEmpty() ? "no directory id"
-                    : directory, "", clocks.of(main.get()), items));
+                lanes.add(new Lane(Subject.ofVoter(key.id(), key.directoryId()), only ? row : name, name,
+                    only ? "" : directory.isEmpty() ? "no directory id" : directory, "", clocks.of(main.get()), items));
             });
         }
         return lanes;
@@ -79,7 +80,9 @@ final class VoterLanes {
                 String label = span.voters().isEmpty() ? "unknown: " + span.why() : set(span.voters().get())
                     + (span.source() == VoterSource.STATIC ? " by configuration" : fromZeroCheckpoint(span)
                     ? " by the zero checkpoint" : "");
-                sets.add(item(branch, i, span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS, label));
+                Fact fact = span.voters().<Fact>map(set -> new Fact.Voters(set.voters().stream().map(Voter::id).toList(),
+                    fromZeroCheckpoint(span))).orElse(Fact.NONE);
+                sets.add(item(branch, i, span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS, label).with(fact));
             }
         }
         return sets;
@@ -127,7 +130,8 @@ final class VoterLanes {
             VoterSet now = span.voters().get();
             Kind kind = kind(span);
             for (Voter voter : now.voters()) {
-                add(voter, item(main, i, kind, fromZeroCheckpoint(span) ? "named by the zero checkpoint" : kind.words()));
+                add(voter, item(main, i, kind, fromZeroCheckpoint(span) ? "named by the zero checkpoint" : kind.words())
+                    .with(new Fact.Member(fromZeroCheckpoint(span))));
             }
             if (kind == Kind.PENDING || kind == Kind.LOST) {
                 Kind removal = kind == Kind.PENDING ? Kind.PENDING_REMOVAL : Kind.LOST_REMOVAL;
@@ -214,7 +218,7 @@ final class VoterLanes {
             if (last.kind() == item.kind() && last.status().equals(item.status()) && last.offsetTo() == item.offsetFrom()
                 && last.label().equals(item.label())) {
                 lane.set(i, new Item(last.kind(), last.offsetFrom(), item.offsetTo(), last.timestampFrom(), item.timestampTo(),
-                    last.status(), last.label(), last.locator()));
+                    last.status(), last.label(), last.locator()).with(last.fact()));
                 return;
             }
         }

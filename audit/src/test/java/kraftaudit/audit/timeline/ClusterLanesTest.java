@@ -6,17 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.replay.cluster.Broker;
 import org.junit.jupiter.api.Test;
 
 /** Compares the lanes of the cluster with what Kafka's own tools said at six moments. */
@@ -52,6 +57,21 @@ class ClusterLanesTest {
         Timeline timeline = ClusterLanes.with(Timeline.of(report), capture, report.cluster());
         assertEquals(List.of("no records for 43 s"), timeline.lanes().stream().flatMap(lane -> lane.items().stream())
             .filter(item -> item.kind() == Kind.SILENCE).map(Item::label).toList());
+        Takeover last = Takeover.of(timeline, report.analysis()).stream().reduce((first, next) -> next).orElseThrow();
+        assertEquals(3, last.leader());
+        assertEquals(OptionalLong.of(43_791), last.silence());
+    }
+
+    /** The window explains "fenced" from the fact, whatever the label says. */
+    @Test
+    void theLaneOfManyBrokersKeepsTheirPhases() {
+        Clock clock = new Clock.Builder().build();
+        Fact fenced = new Fact.Phase(Broker.Phase.FENCED);
+        Item item = new Item(Kind.FENCED, 0, 5, -1, -1, Optional.empty(), "any words", Locator.offset("", 0), 1, true, fenced);
+        List<Lane> lanes = Stream.generate(() -> ClusterLanes.lane(Subject.Type.BROKER, "any name", clock, List.of(item)))
+            .limit(7).toList();
+        Lane all = BrokerLanes.others(Timeline.of("", lanes, clock, new ProvenCurve(List.of()))).orElseThrow().lane();
+        assertEquals(Collections.nCopies(7, fenced), all.items().stream().map(Item::fact).toList());
     }
 
     @Test

@@ -21,7 +21,7 @@ class LaneTest {
     }
 
     static Lane lane(List<Item> items) {
-        return new Lane(Group.VOTERS, "lane", "lane", "", "", new Clock.Builder().build(), items);
+        return new Lane(Subject.of(Subject.Type.VOTER), "lane", "lane", "", "", new Clock.Builder().build(), items);
     }
 
     static List<Item> random(Random random, int count, int width) {

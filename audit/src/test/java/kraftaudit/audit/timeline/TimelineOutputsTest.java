@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
 import kraftaudit.audit.Locator;
@@ -196,8 +197,9 @@ class TimelineOutputsTest {
         String evil = "</text><script>alert(1)</script>\u0000\u001b[31m\ud800&\"'";
         Item item = new Item(Kind.VIOLATION, 3, 4, -1, -1, Optional.empty(), evil, Locator.offset(evil, 3));
         Item bar = new Item(Kind.LEVEL, 0, 10, -1, -1, Optional.empty(), evil, Locator.offset(evil, 3));
-        Lane lane = new Lane(Group.FINDINGS, evil, evil, evil, "", new Clock.Builder().build(), List.of(item));
-        Lane level = new Lane(Group.LEVELS, evil, evil, "", "", new Clock.Builder().build(), List.of(bar));
+        Lane lane = new Lane(Subject.of(Subject.Type.FINDINGS), evil, evil, evil, "", new Clock.Builder().build(),
+            List.of(item));
+        Lane level = new Lane(Subject.of(Subject.Type.FEATURE), evil, evil, "", "", new Clock.Builder().build(), List.of(bar));
         Timeline timeline = Timeline.of(evil, List.of(lane, level), new Clock.Builder().build(), new ProvenCurve(List.of()));
         Document document = xml(TimelineSvg.svg(timeline, Axis.TIME, 900, Palette.DARK));
         assertEquals(0, document.getElementsByTagName("script").getLength());
@@ -221,13 +223,15 @@ class TimelineOutputsTest {
         List<Item> findings = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             epochs.add(new Item(Kind.EPOCH, i, i + 1, -1, -1, Optional.empty(), "epoch " + i + " · leader " + i % 3,
-                Locator.offset("node1", i)));
+                Locator.offset("node1", i)).with(new Fact.Epoch(i, OptionalInt.of(i % 3))));
             if (i % 50 == 7) {
                 findings.add(LaneTest.item(i % 100 == 7 ? Kind.NOTE : Kind.IRREGULAR, i, i + 1, -1, -1));
             }
         }
         Clock none = new Clock.Builder().build();
-        return Timeline.of("many", List.of(new Lane(Group.FINDINGS, "findings", "findings", "", "", none, findings),
-            new Lane(Group.QUORUM, "epochs", "epochs", "with leaders", "", none, epochs)), none, new ProvenCurve(List.of()));
+        return Timeline.of("many", List.of(
+            new Lane(Subject.of(Subject.Type.FINDINGS), "findings", "findings", "", "", none, findings),
+            new Lane(Subject.of(Subject.Type.EPOCHS), "epochs", "epochs", "with leaders", "", none, epochs)), none,
+            new ProvenCurve(List.of()));
     }
 }

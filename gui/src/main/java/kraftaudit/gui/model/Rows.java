@@ -14,12 +14,14 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.timeline.BrokerLanes;
+import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
@@ -60,19 +62,20 @@ final class Rows {
             others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
         summaries.forEach(summary -> folded.add(summary.row().key()));
         // A voter with a new directory keeps its id, so that only its own row shows the change. Static voters have none.
-        List<Integer> ids = rows.stream().filter(row -> !row.detail().equals("no directory id"))
-            .flatMap(row -> row.voter().stream().boxed()).toList();
+        List<Integer> ids = whole.lanes().stream().map(Lane::subject).filter(subject -> subject.directory().isPresent())
+            .flatMap(subject -> subject.voter().stream().boxed()).toList();
         if (Set.copyOf(ids).size() < ids.size()) {
             voters.ifPresent(summary -> folded.remove(summary.row().key()));
         } else if (rows.stream().filter(Rows::isOfSets).flatMap(row -> row.lanes().stream())
-            .flatMap(lane -> lane.items().stream()).map(item -> item.label().replaceFirst("}.*", "")).distinct().count() == 1) {
+            .flatMap(lane -> lane.items().stream())
+            .map(item -> item.fact() instanceof Fact.Voters set ? set.ids() : List.of()).distinct().count() == 1) {
             // The verdict names voters that never changed.
             folded.add(Group.VOTERS.name());
         }
     }
 
     private static boolean isOfSets(Row row) {
-        return row.group() == Group.VOTERS && row.name().startsWith("voters");
+        return row.has(Subject.Type.VOTER_SETS);
     }
 
     private static Optional<Summary> voters(List<Row> rows) {
@@ -81,10 +84,10 @@ final class Rows {
     }
 
     private static Optional<Summary> lostEpochs(List<Row> rows) {
-        List<String> lost = rows.stream().filter(row -> row.group() == Group.QUORUM && row.detail().startsWith(Timeline.ONLY_ON)
+        List<String> lost = rows.stream().filter(row -> row.has(Subject.Type.EPOCHS) && row.onlyOn().isPresent()
             && row.lanes().stream().flatMap(lane -> lane.items().stream())
             .allMatch(item -> item.status().equals(Optional.of(Status.LOST)))).map(Row::key).toList();
-        return rows.stream().filter(row -> row.name().equals("epochs") && !lost.isEmpty()).findFirst()
+        return rows.stream().filter(row -> row.has(Subject.Type.EPOCHS) && row.onlyOn().isEmpty() && !lost.isEmpty()).findFirst()
             .map(epochs -> new Summary(epochs, lost));
     }
 
@@ -99,7 +102,7 @@ final class Rows {
         String key = lane.group() + "/" + lane.row();
         closed.remove((key.equals(curve) ? Group.LEVELS : lane.group()).name());
         summaries.stream().filter(summary -> summary.parts().contains(key))
-            .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.name().equals(lane.name())
+            .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.subject().equals(lane.subject())
             && shown.copy().equals(lane.copy()))).forEach(summary -> closed.remove(summary.row().key()));
         return closed.size() == choice.folded().size() ? choice
             : new Layout.Choice(choice.pinned(), choice.order(), closed, choice.hidden());
@@ -135,7 +138,7 @@ final class Rows {
     private static Row filtered(Row row, Timeline timeline) {
         String copy = row.lanes().get(0).copy();
         return new Row(row.group(), row.name(), row.detail(), timeline.lanes().stream()
-            .filter(lane -> lane.copy().equals(copy) && lane.name().equals("log")).toList());
+            .filter(lane -> lane.copy().equals(copy) && lane.subject().is(Subject.Type.LOG)).toList());
     }
 
     /** The layout of the rows that pass a filter. */
@@ -152,7 +155,7 @@ final class Rows {
         Map<String, List<Lane>> byHistory = new LinkedHashMap<>();
         for (Row row : rows) {
             if (row.group() == Group.COPIES) {
-                row.lanes().stream().filter(lane -> lane.name().equals("log")).forEach(log ->
+                row.lanes().stream().filter(lane -> lane.subject().is(Subject.Type.LOG)).forEach(log ->
                     byHistory.computeIfAbsent(history(report, row, log), key -> new ArrayList<>()).add(log));
             }
         }

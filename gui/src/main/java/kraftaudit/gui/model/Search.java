@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
 
 /** Finds places by offset, time, locator, or words of an item or its lane. */
@@ -154,7 +155,7 @@ public final class Search {
         return switch (item.kind()) {
             case EPOCH -> "LeaderChangeMessage LeaderChangeRecord";
             case VOTERS, COMMITTED, PENDING, PENDING_REMOVAL, LOST, LOST_REMOVAL -> "KRaftVotersRecord VotersRecord";
-            case LEVEL -> lane.name().startsWith("kraft.version") ? "KRaftVersionRecord" : "FeatureLevelRecord";
+            case LEVEL -> lane.subject().is(Subject.Type.KRAFT_VERSION) ? "KRaftVersionRecord" : "FeatureLevelRecord";
             case CLUSTER_ID -> "ClusterIdRecord";
             case TRANSACTION -> "BeginTransactionRecord EndTransactionRecord AbortTransactionRecord";
             case CHECKPOINT, BOOTSTRAP -> "SnapshotHeaderRecord SnapshotFooterRecord";
