@@ -1,9 +1,7 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -42,7 +40,7 @@ final class VerdictBanner extends VBox {
         Label headline = headline(sentences[0]);
         FlowPane facts = new FlowPane(28, 2);
         answers.clusters().forEach(cluster -> cluster.all().stream()
-            .filter(answer -> matters(answer, answers.headline()) || differ && answer instanceof RecoverFrom)
+            .filter(answer -> matters(answer, answers) || differ && answer instanceof RecoverFrom)
             .forEach(answer -> facts.getChildren().addAll(facts(answer))));
         answers.clusters().stream().map(ClusterAnswers::overview).forEach(overview -> Overview.period(overview.coverage())
             .ifPresent(period ->
@@ -91,9 +89,9 @@ final class VerdictBanner extends VBox {
     }
 
     /** Whether somebody has to know it who has read the headline. The text report has all answers. */
-    private static boolean matters(Answer answer, String headline) {
+    private static boolean matters(Answer answer, Answers answers) {
         if (answer instanceof LastChange last) {
-            return last.change().isPresent() && !headline.contains("(" + last.answer() + ")");
+            return last.change().filter(change -> !answers.told().contains(change)).isPresent();
         } else if (answer instanceof PartitionLeaders leaders) {
             return leaders.state() == PartitionLeaders.State.UNKNOWN;
         } else if (answer instanceof Readiness readiness) {
@@ -107,11 +105,12 @@ final class VerdictBanner extends VBox {
     private static List<HBox> facts(Answer answer) {
         if (answer instanceof Undecided undecided) {
             // The timeline calls such records not proven. A rule is undecided, as in the list.
-            Map<Boolean, List<String>> rules = undecided.things().stream()
-                .collect(Collectors.partitioningBy(thing -> thing.startsWith("rule")));
-            return Stream.of(false, true).filter(rule -> !rules.get(rule).isEmpty())
-                .map(rule -> fact(rule ? "Undecided" : "Not proven", String.join(", ", rules.get(rule)), answer.reason()))
-                .toList();
+            List<HBox> facts = new ArrayList<>();
+            if (!undecided.unproven().isEmpty()) {
+                facts.add(fact("Not proven", String.join(", ", undecided.unproven()), answer.reason()));
+            }
+            undecided.rulesInWords().ifPresent(rules -> facts.add(fact("Undecided", rules, answer.reason())));
+            return facts;
         }
         // The plan of a recovery says what to do with it.
         return List.of(fact(answer instanceof RecoverFrom ? "Most complete copy" : answer.question(), answer.answer(),

@@ -16,11 +16,19 @@ import kraftaudit.replay.Status;
  * @param worst    the highest severity found; empty if nothing was found
  * @param clusters the answers for each cluster, with its findings
  * @param shared   findings about the capture as a whole; if it holds only one cluster, they are listed with the cluster
+ * @param told     the changes of the voters that the headline names
  */
-public record Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared) {
+public record Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared,
+    List<Transition> told) {
     public Answers {
         clusters = List.copyOf(clusters);
         shared = List.copyOf(shared);
+        told = List.copyOf(told);
+    }
+
+    /** With a headline that names no change of the voters. */
+    public Answers(String headline, Optional<Severity> worst, List<ClusterAnswers> clusters, List<FindingLine> shared) {
+        this(headline, worst, clusters, shared, List.of());
     }
 
     /** The answers of an audit. */
@@ -34,8 +42,9 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             clusters.add(ClusterAnswers.of(cluster, report, rules,
                 FindingLine.of(alone ? report.findings() : cluster.findings())));
         }
-        return new Answers(Headline.of(report, clusters), report.worst(), clusters, alone ? List.of()
-            : FindingLine.of(report.sharedFindings()));
+        Headline headline = Headline.of(report, clusters);
+        return new Answers(headline.text(), report.worst(), clusters, alone ? List.of()
+            : FindingLine.of(report.sharedFindings()), headline.changes());
     }
 
     /** How bad the headline is. A lost change and an urgent restart are trouble too; empty if all is well. */

@@ -66,7 +66,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList());
         Readiness kip1262 = Readiness.of(history, whole.profile()).beside(found);
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history));
-        Undecided undecided = records.with(undecidedRules, found);
+        Undecided undecided = records.with(undecidedRules, report.findings().stream().anyMatch(Unread::isLogEnd));
         List<Answer> brief = new ArrayList<>(last.change().isEmpty() && last.isDecided() && !voters.ids().isEmpty()
             && BeyondCopies.of(history, recovery).isEmpty()
             ? List.of(new CommittedVoters(voters.ids(), voters.reason() + "; no change")) : List.of(voters, last));

@@ -2,6 +2,7 @@ package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
@@ -14,9 +15,14 @@ import kraftaudit.replay.health.Incident;
 /**
  * Something that a first line can be about.
  *
- * @param words whole sentences; built only for those that are told
+ * @param words  whole sentences; built only for those that are told
+ * @param change the change of the voters that the words name
  */
-record Concern(Level level, Supplier<String> words) {
+record Concern(Level level, Supplier<String> words, Optional<Transition> change) {
+    Concern(Level level, Supplier<String> words) {
+        this(level, words, Optional.empty());
+    }
+
     /** What matters most comes first. */
     enum Level {
         /** Act now to prevent a loss. */

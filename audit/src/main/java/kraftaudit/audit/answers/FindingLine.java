@@ -45,7 +45,7 @@ public record FindingLine(Severity severity, String ruleId, String what, String 
         if (finding.where().copy().isEmpty()) {
             return finding.where().place().map(place -> place.file()).orElse("");
         }
-        String text = Locator.of(finding.where()).text();
-        return text.endsWith(":") ? text.substring(0, text.length() - 1) : text;
+        Locator place = Locator.of(finding.where());
+        return place.isEmpty() ? place.copy() : place.text();
     }
 }

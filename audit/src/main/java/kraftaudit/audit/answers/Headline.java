@@ -26,15 +26,14 @@ import kraftaudit.replay.VoterSpan;
 /**
  * The first line: the top of one ranked list of {@link Concern}s, or that all is well. What was not read or examined is always
  * named.
+ *
+ * @param changes the changes of the voters that the text names
  */
-final class Headline {
+record Headline(String text, List<Transition> changes) {
     /** The rule about nodes that can split the quorum unless they are restarted. */
     static final String MISSED_VOTERS = "V23";
 
-    private Headline() {
-    }
-
-    static String of(AuditReport report, List<ClusterAnswers> answers) {
+    static Headline of(AuditReport report, List<ClusterAnswers> answers) {
         List<Finding> read = report.findings().stream().filter(finding -> !Unread.isOne(finding)
             && finding.rule().family() != Family.H).toList();
         List<Concern> concerns = concerns(report, read, answers);
@@ -46,14 +45,19 @@ final class Headline {
         if (answers.size() > 1 && !faulty && (!concerns.isEmpty() || open.isPresent())) {
             sentences.add("These are copies of " + answers.size() + " clusters.");
         }
-        told(concerns).forEach(concern -> sentences.add(concern.words().get()));
+        List<Transition> changes = new ArrayList<>();
+        for (Concern concern : told(concerns)) {
+            sentences.add(concern.words().get());
+            concern.change().ifPresent(changes::add);
+        }
         if (!faulty) {
+            open.ifPresent(changes::add);
             remarks(report, read, answers, concerns.stream().allMatch(concern -> concern.level() == Concern.Level.ACT_NOW), open,
                 sentences);
         }
         answers.stream().flatMap(cluster -> CoverageWords.sentence(cluster.overview().coverage()).stream()).distinct()
             .forEach(sentences::add);
-        return String.join(" ", sentences);
+        return new Headline(String.join(" ", sentences), changes);
     }
 
     /** What matters most first. */
@@ -74,7 +78,8 @@ final class Headline {
         for (int i = 0; i < answers.size(); i++) {
             CaptureHistory cluster = report.clusters().get(i).cluster();
             answers.get(i).lastChange().change().filter(change -> change.status() == Status.LOST)
-                .ifPresent(change -> concerns.add(new Concern(Concern.Level.LOST, () -> lost(cluster, change))));
+                .ifPresent(change -> concerns.add(new Concern(Concern.Level.LOST, () -> lost(cluster, change),
+                    Optional.of(change))));
         }
         found(findings, Severity.IRREGULAR, "irregularity", Concern.Level.AT_RISK).ifPresent(concerns::add);
         answers.forEach(cluster -> cluster.overview().incidents()
@@ -104,8 +109,7 @@ final class Headline {
 
     /** Only notes, since records can have been written while a node was copied. But no clean bill either. */
     private static String cut(List<Finding> findings, Optional<Leader> later) {
-        List<String> nodes = copies(findings.stream()
-            .filter(found -> found.ruleId().equals("F14") && found.subject().equals(Unread.LOG_END)));
+        List<String> nodes = copies(findings.stream().filter(Unread::isLogEnd));
         return switch (nodes.size()) {
             case 0 -> later.map(leader -> "Node " + leader.id() + " led epoch " + leader.epoch()
                 + ", and no copy has its records. ").orElse("");

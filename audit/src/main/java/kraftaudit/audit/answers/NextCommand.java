@@ -36,9 +36,9 @@ public record NextCommand(String name, String operand) {
         if (COMPARED.contains(finding.ruleId())) {
             return new NextCommand("compare", "");
         }
-        String place = finding.where().copy().isEmpty() ? "" : Locator.of(finding.where()).text();
-        return place.isEmpty() || place.endsWith(":") ? new NextCommand("explain", finding.ruleId())
-            : new NextCommand("dump", place);
+        Locator place = Locator.of(finding.where());
+        return place.copy().isEmpty() || place.isEmpty() ? new NextCommand("explain", finding.ruleId())
+            : new NextCommand("dump", place.text());
     }
 
     /** The whole line. */

@@ -95,14 +95,17 @@ public record Period(long from, long to, OptionalLong timeFrom, OptionalLong tim
 
     /** The times, with a comma before them; empty if only offsets were given. */
     public String times() {
-        String given = given();
-        return given.startsWith(" at ") ? "" : "," + given;
+        return bounds().isEmpty() ? "" : "," + bounds();
     }
 
     /** As it was given: the times, otherwise the offsets. */
     public String given() {
+        return bounds().isEmpty() ? " at " + text() : bounds();
+    }
+
+    private String bounds() {
         String since = When.text(" from ", timeFrom.orElse(0) == 0 ? -1 : timeFrom.getAsLong());
         String until = When.text(since.isEmpty() ? " until " : " to ", timeTo.orElse(-1));
-        return since.isEmpty() && until.isEmpty() ? " at " + text() : since + until;
+        return since + until;
     }
 }

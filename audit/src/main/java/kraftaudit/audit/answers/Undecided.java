@@ -16,10 +16,17 @@ import kraftaudit.replay.copy.EpochRange;
  * What these copies do not decide, and what would.
  *
  * @param things such as {@code record 69}; empty if everything is decided
+ * @param rules  ids of the rules that could not be decided; if there are any, the last of the things names them
  */
-public record Undecided(List<String> things, String reason) implements Answer {
+public record Undecided(List<String> things, String reason, List<String> rules) implements Answer {
     public Undecided {
         things = List.copyOf(things);
+        rules = List.copyOf(rules);
+    }
+
+    /** With no undecided rule. */
+    public Undecided(List<String> things, String reason) {
+        this(things, reason, List.of());
     }
 
     static Undecided of(CaptureHistory history, LastChange last, Recovery recovery, Optional<StoppedAnswer> stopped) {
@@ -104,8 +111,7 @@ public record Undecided(List<String> things, String reason) implements Answer {
     }
 
     /** This answer, with rules that could not be decided, and with what followed a log that is not complete here. */
-    Undecided with(List<String> rules, List<FindingLine> found) {
-        boolean cut = found.stream().anyMatch(line -> line.ruleId().equals("F14") && line.what().startsWith(Unread.LOG_END));
+    Undecided with(List<String> rules, boolean cut) {
         if (rules.isEmpty() && !cut) {
             return this;
         }
@@ -114,10 +120,24 @@ public record Undecided(List<String> things, String reason) implements Answer {
             all.add("later records");
         }
         if (!rules.isEmpty()) {
-            all.add((rules.size() == 1 ? "rule " : "rules ") + English.and(rules));
+            all.add(words(rules));
         }
         return new Undecided(all, things.isEmpty() ? cut ? "F14 says how we know that there was more" : "--details says why"
-            : cut ? reason + "; F14 tells about the later ones" : reason);
+            : cut ? reason + "; F14 tells about the later ones" : reason, rules);
+    }
+
+    private static String words(List<String> rules) {
+        return (rules.size() == 1 ? "rule " : "rules ") + English.and(rules);
+    }
+
+    /** The things that are about the log, without the rules. */
+    public List<String> unproven() {
+        return rules.isEmpty() ? things : things.subList(0, things.size() - 1);
+    }
+
+    /** Such as {@code rules F14 and R07}; empty if every rule was decided. */
+    public Optional<String> rulesInWords() {
+        return rules.isEmpty() ? Optional.empty() : Optional.of(words(rules));
     }
 
     @Override

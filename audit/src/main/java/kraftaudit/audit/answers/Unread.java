@@ -38,6 +38,11 @@ public final class Unread {
             .collect(Collectors.joining(", ", "Not read: ", more == 0 ? "." : " and " + English.count(more, "more file") + ".")));
     }
 
+    /** Whether a finding says that a log lacks its last records. */
+    static boolean isLogEnd(Finding finding) {
+        return finding.ruleId().equals("F14") && finding.subject().equals(LOG_END);
+    }
+
     /** Whether a finding is about a file that the answers need. */
     static boolean isOne(Finding finding) {
         return finding.ruleId().equals(RULE) && finding.severity() != Severity.NOTE;

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.access.ResourceType;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Partitions;
@@ -27,7 +28,6 @@ import kraftaudit.replay.state.Value;
 public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker, Optional<String> principal) {
     /** Everything. */
     public static final Wanted ALL = new Wanted(Set.of(), Optional.empty(), OptionalInt.empty(), Optional.empty());
-    private static final String PREFIXED = " (prefixed)";
     /** Compiled once, since each pattern is compared with everything in a cluster. */
     private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
     private static final String USER = "User:";
@@ -78,7 +78,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         Pattern pattern = PATTERNS.computeIfAbsent(glob, Resource::glob);
         String whole = entity.name();
         return Stream.of(whole, thing(entity), entity.topic().name()).anyMatch(called -> pattern.matcher(called).matches())
-            || entity.kind() == Kind.ACL && thing(entity).equals(glob + PREFIXED)
+            || entity.acl().filter(acl -> acl.resourceName().equals(glob)).isPresent()
             || entity.kind() == Kind.QUOTA && Stream.of(whole.split(", "))
             .anyMatch(part -> pattern.matcher(part.substring(part.indexOf(' ') + 1)).matches());
     }
@@ -106,8 +106,8 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
 
     static boolean concernsBroker(Entity entity, Function<String, Value> value, int id) {
         return switch (entity.kind()) {
-            case BROKER -> entity.name().equals(Integer.toString(id));
-            case CONFIG -> entity.name().equals("broker " + id);
+            case BROKER -> entity.nodeId() == id;
+            case CONFIG -> entity.resource().equals(Optional.of(ConfigResource.broker(id)));
             case PARTITION -> Stream.of(Partitions.REPLICAS, Partitions.ISR, Partitions.LEADER).map(value)
                 .anyMatch(ids -> ids instanceof Value.Ids some && some.has(id));
             default -> false;

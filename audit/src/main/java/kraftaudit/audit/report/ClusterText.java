@@ -17,9 +17,9 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.LogState;
-import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
@@ -113,35 +113,43 @@ final class ClusterText {
         Map<String, List<String>> byChanges = new LinkedHashMap<>();
         state.features().forEach((name, steps) -> {
             if (!name.equals(LogState.METADATA_VERSION)) {
-                String changes = levels(steps, false);
-                int level = changes.indexOf(" from ");
-                boolean once = level > 0 && changes.indexOf(", ") < 0;
-                byChanges.computeIfAbsent(once ? changes.substring(level) : " " + changes, c -> new ArrayList<>())
-                    .add(name + (once ? " " + changes.substring(0, level) : ""));
+                List<Level> changes = changes(steps, false);
+                boolean once = changes.size() == 1;
+                byChanges.computeIfAbsent(once ? changes.get(0).since() : " " + levels(steps, false), c -> new ArrayList<>())
+                    .add(name + (once ? " " + changes.get(0).level() : ""));
             }
         });
         return byChanges.entrySet().stream().map(e -> String.join(", ", e.getValue()) + e.getKey())
             .collect(Collectors.joining("; "));
     }
 
-    /** The changes of a level, without records that repeat it. */
+    private record Level(String level, String since) {
+    }
+
     private static String levels(Steps<Integer> steps, boolean named) {
         if (steps == null) {
             return "not recorded";
         }
-        List<String> words = new ArrayList<>();
+        List<Level> changes = changes(steps, named);
+        return changes.isEmpty() ? named ? "not recorded" : "0, not recorded"
+            : changes.stream().limit(SHOWN).map(change -> change.level() + change.since()).collect(Collectors.joining(", "))
+            + more(changes.size());
+    }
+
+    /** The changes of a level, without records that repeat it. */
+    private static List<Level> changes(Steps<Integer> steps, boolean named) {
+        List<Level> changes = new ArrayList<>();
         String last = "";
         for (Step<Integer> step : steps.steps()) {
             String level = !step.known() ? "unknown"
                 : step.value().map(v -> named ? MetadataVersions.shown(v) : Integer.toString(v)).orElse("");
-            if (!level.equals(last) && !(level.isEmpty() && words.isEmpty())) {
-                words.add((level.isEmpty() ? "none" : level)
-                    + (step.offset() < 0 ? " from the start" : " from high watermark " + (step.offset() + 1)));
+            if (!level.equals(last) && !(level.isEmpty() && changes.isEmpty())) {
+                changes.add(new Level(level.isEmpty() ? "none" : level,
+                    step.offset() < 0 ? " from the start" : " from high watermark " + (step.offset() + 1)));
             }
             last = level;
         }
-        return words.isEmpty() ? named ? "not recorded" : "0, not recorded"
-            : words.stream().limit(SHOWN).collect(Collectors.joining(", ")) + more(words.size());
+        return changes;
     }
 
     private static String more(int count) {

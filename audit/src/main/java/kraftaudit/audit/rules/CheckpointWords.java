@@ -10,12 +10,15 @@ import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.CheckpointComparison;
+import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Kind;
 
 /** Says how the state in a checkpoint differs from that of the log. */
 public final class CheckpointWords {
     private static final int NAMED = 6;
+    /** Kafka's code for the log levels of a broker. */
+    private static final int BROKER_LOGGER = 8;
 
     private CheckpointWords() {
     }
@@ -32,7 +35,8 @@ public final class CheckpointWords {
     }
 
     private static boolean isLackOfSettings(Change change) {
-        return change.entity().kind() == Kind.CONFIG && !change.entity().name().startsWith("broker")
+        return change.entity().resource().filter(of -> of.type() != ConfigResource.BROKER && of.type() != BROKER_LOGGER)
+            .isPresent()
             && change.differences().stream().noneMatch(difference -> difference.after().isGiven());
     }
 

@@ -132,7 +132,7 @@ final class IdentityRules {
             }
             reading.flatMap(FileReading::value).filter(v -> !v.topicId().equals(PartitionMetadata.METADATA_TOPIC_ID))
                 .ifPresent(value -> {
-                boolean said = reading.get().oddities().stream().anyMatch(o -> o.field().contains("topic"));
+                boolean said = reading.get().oddities().stream().anyMatch(o -> o.field().equals("topic_id"));
                 if (!said) {
                     verdict.broken(Where.file(copy.id().name(), reading.get().file()), "partition.metadata topic_id",
                         PartitionMetadata.METADATA_TOPIC_ID, value.topicId());

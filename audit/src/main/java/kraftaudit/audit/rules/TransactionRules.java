@@ -18,9 +18,7 @@ import java.util.TreeSet;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Need;
-import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.reader.event.Event;
@@ -140,11 +138,13 @@ final class TransactionRules {
          */
         String hidden(Transaction transaction, long end) {
             List<String> ranges = new ArrayList<>();
+            long count = 0;
             long next = transaction.begin().at().offset();
             for (Iterator<Long> stops = control.subSet(next, end).iterator(); next < end && ranges.size() <= SHOWN;) {
                 long stop = stops.hasNext() ? stops.next() : end;
                 if (stop > next) {
                     ranges.add(stop - 1 == next ? Long.toString(next) : next + " to " + (stop - 1));
+                    count += stop - next;
                 }
                 next = stop + 1;
             }
@@ -152,8 +152,7 @@ final class TransactionRules {
                 + (ranges.size() > SHOWN ? " and more" : "");
             List<String> audited = transaction.held().stream().map(TransactionRules::audited).flatMap(Optional::stream).distinct()
                 .toList();
-            boolean one = ranges.size() == 1 && !ranges.get(0).contains(" ");
-            return (one ? ": offset " + offsets + " does not take effect" : ": offsets " + offsets + " do not take effect")
+            return (count == 1 ? ": offset " + offsets + " does not take effect" : ": offsets " + offsets + " do not take effect")
                 + (audited.isEmpty() ? "" : ", among them "
                 + String.join(", ", audited.stream().limit(SHOWN).toList()) + (audited.size() > SHOWN ? " and more" : ""));
         }

@@ -36,12 +36,21 @@ class AnswersTest {
         assertTrue(answers.headline().endsWith(", and leader 3 took over without it."), answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));
+        assertEquals(List.of(cluster.lastChange().change().orElseThrow()), answers.told());
         assertEquals(Optional.of("node3"), cluster.recoverFrom().copy());
         assertEquals(Readiness.State.NOT_NEEDED, cluster.kip1262().state());
         assertEquals(List.of("no node supports 34"), cluster.kip1262().obstacles());
         assertEquals(List.of("record 69"), cluster.undecided().things());
         List<String> rules = cluster.findings().stream().map(FindingLine::ruleId).toList();
         assertTrue(rules.indexOf("V10") < rules.indexOf("V07"), "the cause comes before what follows from it: " + rules);
+    }
+
+    @Test
+    void undecidedRulesAreKeptApartFromUnprovenRecords() {
+        Undecided undecided = new Undecided(List.of("record 69"), "at the end of the log").with(List.of("F14", "R07"), true);
+        assertEquals("record 69, later records, rules F14 and R07", undecided.answer());
+        assertEquals(List.of("record 69", "later records"), undecided.unproven());
+        assertEquals(Optional.of("rules F14 and R07"), undecided.rulesInWords());
     }
 
     /** What fits on a terminal. */
