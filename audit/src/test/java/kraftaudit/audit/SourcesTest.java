@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
@@ -19,6 +20,11 @@ import org.junit.jupiter.api.Test;
 class SourcesTest {
     private static final int LONGEST_LINE = 130;
     private static final int MOST_FILES = 40;
+    /** Text for people, followed by a call that looks into it or compares it with a literal. */
+    private static final Pattern READS_WORDS = Pattern.compile(
+        "(?:(?:item|epoch)(?:\\(\\))?\\.label|(?:lane|row)(?:\\(\\))?\\.name"
+        + "|\\.(?:detail|headline|title|what|message|reason|why|source|summary|words|answer))\\(\\)\\s*"
+        + "\\.(?:startsWith|endsWith|contains|matches|replaceFirst|replaceAll|equals(?=\\(\"))\\(");
 
     private static List<Path> sources(String kind) throws IOException {
         Path root = Samples.all().toAbsolutePath().normalize().getParent();
@@ -54,6 +60,17 @@ class SourcesTest {
             }
         }
         assertEquals(List.of(), tooLong, "lines of more than " + LONGEST_LINE + " characters");
+    }
+
+    /** Words can change at any time. A lane has a subject, and an item has a fact. */
+    @Test
+    void noDecisionIsMadeFromDisplayText() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path source : sources("main")) {
+            READS_WORDS.matcher(Files.readString(source)).results()
+                .forEach(match -> found.add(source.getFileName() + ": " + match.group()));
+        }
+        assertEquals(List.of(), found, "decide from a typed fact");
     }
 
     @Test
