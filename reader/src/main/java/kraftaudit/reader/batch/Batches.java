@@ -45,12 +45,16 @@ public final class Batches {
 
     /** Bytes copied at a time. Java reads arrays fast from the start, but mapped files only after a while. */
     private static final int WINDOW = 64 << 10;
+    private static final int LEAST_WINDOW = 2 << 10;
     /** Longer batches are read in several pieces. */
     private static final int LONGEST_WINDOW = 1 << 20;
 
     /** Where a batch of {@link IdleBatches#LENGTH} bytes has these 8 bytes if its record is a NoOp. */
-    private static final int NO_OP_AT = 64;
-    private static final long NO_OP = 0x0001_0801_1400_0000L;
+    static final int NO_OP_AT = 64;
+    static final long NO_OP = 0x0001_0801_1400_0000L;
+
+    /** After this many NoOps in a row, it pays to ask the {@link Marks} how far they go. */
+    private static final int FEW_NO_OPS = 4;
 
     /** Length of the shortest value: three numbers, and the tag buffer of a message without fields. */
     private static final int LEAST_VALUE = 4;
@@ -334,7 +338,12 @@ public final class Batches {
             int at = next - windowFrom;
             int most = (Math.min(soundTo, windowTo) - next) / IdleBatches.LENGTH;
             // In a run, offsets follow each other.
-            int passed = most == 0 ? 0 : noOps(window, at, (int) Math.max(0, Math.min(most, to - Cursor.int64(window, at))));
+            long wanted = most == 0 ? 0 : Math.max(0, to - Cursor.int64(window, at));
+            int passed = noOps(window, at, (int) Math.min(Math.min(most, FEW_NO_OPS), wanted));
+            if (passed == FEW_NO_OPS) {
+                int idle = (Math.min(soundTo, marks.idleUntil(next)) - next) / IdleBatches.LENGTH;
+                passed = (int) Math.max(passed, Math.min(idle, wanted));
+            }
             if (passed == 0) {
                 return false;
             }
@@ -361,7 +370,9 @@ public final class Batches {
         if (position >= windowFrom && least <= windowTo - position) {
             return;
         }
-        int copied = Math.min(Math.max(WINDOW, least), length - position);
+        // After a jump, the next one is probably near. The window grows again while reading goes straight on.
+        int ahead = position > windowTo ? LEAST_WINDOW : Math.min(WINDOW, LEAST_WINDOW + 2 * (windowTo - windowFrom));
+        int copied = Math.min(Math.max(ahead, least), length - position);
         if (window.length < copied) {
             window = new byte[copied];
         }

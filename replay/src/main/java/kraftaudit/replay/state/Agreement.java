@@ -1,16 +1,23 @@
 package kraftaudit.replay.state;
 
+import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Finds out whether a checkpoint holds exactly a state, without building a second one. Every record has to change nothing, and
- * the records have to name every value once, which a sum of hashes shows. Fast path only: if it says no, the two states are
- * compared.
+ * Finds out whether checkpoints hold exactly a state, without building a second one. Every record has to change nothing, and the
+ * records have to name every value once, which a sum of hashes shows. A record that agreed in an earlier checkpoint still agrees
+ * if its entity has the same values as then. Fast path only: if it says no, the two states are compared.
  */
 final class Agreement implements Edit.Sink {
     private final ClusterState state;
     private final Set<String> ignored;
-    private boolean agrees = true;
+    /** By the number that {@link KnownRecords} gave a record that agreed: its entity, the values that it had, and its hash. */
+    private Entity[] entities = new Entity[1 << 8];
+    private Object[] values = new Object[entities.length];
+    /** 0, which is never a hash, for all other records. */
+    private long[] hashes = new long[entities.length];
+    private int current;
+    private boolean agrees;
     private long sum;
 
     /** @param ignored attributes of the cluster as a whole that do not count */
@@ -19,12 +26,41 @@ final class Agreement implements Edit.Sink {
         this.ignored = ignored;
     }
 
+    boolean isAbout(ClusterState other) {
+        return state == other;
+    }
+
+    /** Call it before the first record of each checkpoint. */
+    void begin() {
+        agrees = true;
+        sum = 0;
+        for (int number = 0; number < hashes.length; number++) {
+            if (hashes[number] != 0 && valuesOf(entities[number]) != values[number]) {
+                hashes[number] = 0;
+            }
+        }
+    }
+
+    private static Object valuesOf(Entity entity) {
+        return entity instanceof PartitionEntity partition ? partition.partitionState() : entity.values();
+    }
+
+    /** Takes a record by its number. If it returns false, it needs the edit of that record next. */
+    boolean takes(int number) {
+        current = number;
+        if (number == KnownRecords.NONE || number >= hashes.length || hashes[number] == 0) {
+            return false;
+        }
+        sum += hashes[number];
+        return true;
+    }
+
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        NamedEntity topic = state.findTopic(edit.topic());
+        NamedEntity topic = state.findTopic(edit);
         PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.partition());
         if (partition != null && edit.gives(partition.partitionState())) {
-            sum += mix(topic, edit.partition());
+            agreed(partition, mix(topic, edit.partition()));
         } else {
             agrees = false;
         }
@@ -42,8 +78,23 @@ final class Agreement implements Edit.Sink {
             agrees = false;
         } else {
             // A record of a setting, a quota or a credential has one attribute.
-            sum += mix(entity, kind.hasLooseAttributes() ? entity.values().indexOf(edit.patch().firstName()) : -1);
+            agreed(entity, mix(entity, kind.hasLooseAttributes() ? entity.values().indexOf(edit.patch().firstName()) : -1));
         }
+    }
+
+    private void agreed(Entity entity, long hash) {
+        sum += hash;
+        if (current == KnownRecords.NONE) {
+            return;
+        }
+        if (current >= hashes.length) {
+            hashes = Arrays.copyOf(hashes, 2 * current);
+            entities = Arrays.copyOf(entities, hashes.length);
+            values = Arrays.copyOf(values, hashes.length);
+        }
+        entities[current] = entity;
+        values[current] = valuesOf(entity);
+        hashes[current] = hash;
     }
 
     @Override
@@ -51,21 +102,33 @@ final class Agreement implements Edit.Sink {
         agrees = false;
     }
 
-    /** Call it once, after the last record. */
+    /** Call it after the last record of each checkpoint. */
     boolean holds() {
         for (Kind kind : Kind.values()) {
             if (kind != Kind.FEATURE) {
-                state.all(kind).forEach(this::subtract);
+                for (NamedEntity entity : state.all(kind)) {
+                    sum -= kind.hasLooseAttributes() ? ofAttributes(entity, kind) : ofWhole(entity);
+                }
             }
         }
         return agrees && sum == 0;
     }
 
-    private void subtract(NamedEntity entity) {
-        boolean loose = entity.kind().hasLooseAttributes();
-        for (int i = loose ? 0 : -1; i < (loose ? entity.size() : entity.partitionCount()); i++) {
-            sum -= entity.kind() == Kind.CLUSTER && ignored.contains(entity.attribute(i)) ? 0 : mix(entity, i);
+    private long ofAttributes(NamedEntity entity, Kind kind) {
+        long all = 0;
+        for (int i = entity.size() - 1; i >= 0; i--) {
+            all += kind == Kind.CLUSTER && ignored.contains(entity.attribute(i)) ? 0 : mix(entity, i);
         }
+        return all;
+    }
+
+    /** With the partitions of a topic. */
+    private static long ofWhole(NamedEntity entity) {
+        long all = 0;
+        for (int i = entity.partitionCount() - 1; i >= -1; i--) {
+            all += mix(entity, i);
+        }
+        return all;
     }
 
     private static long mix(NamedEntity entity, int part) {

@@ -1,7 +1,10 @@
 package kraftaudit.replay.state;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,9 +28,12 @@ final class Backfill implements Edit.Sink {
     private final ClusterState state;
     private final ClusterState beforeGap;
     private final Origin origin;
-    private final Map<DirectoryId, PartitionTable<Touches>> partitions = new HashMap<>();
-    private DirectoryId lastTopicId;
-    private PartitionTable<Touches> lastTopic;
+    private final List<DirectoryId> touchedTopics = new ArrayList<>();
+    /** Null after {@link #start}. */
+    private IdTable<PartitionTable<Touches>> partitions = new IdTable<>();
+    private final List<PartitionTable<Touches>> expected = new ArrayList<>(Collections.nCopies(PartitionEdit.AT_ONCE, null));
+    /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
+    private int fetched;
     private final Set<Object> created = new HashSet<>();
     private final Map<Integer, Patch> brokers = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
@@ -68,8 +74,22 @@ final class Backfill implements Edit.Sink {
     }
 
     @Override
+    public void expect(PartitionEdit[] edits, int count) {
+        int read = 0;
+        for (int i = 0; i < count; i++) {
+            expected.set(i, edits[i].topicIn(partitions));
+        }
+        for (int i = 0; i < count; i++) {
+            Touches touches = expected.get(i) == null ? null : expected.get(i).get(edits[i].partition());
+            read += touches == null ? 0 : touches.changes;
+        }
+        fetched += read;
+    }
+
+    @Override
     public void edit(PartitionEdit edit, Source source) {
-        Touches touches = touches(edit.topic(), edit.partition());
+        PartitionTable<Touches> topic = edit.topicIn(partitions);
+        Touches touches = touches(topic != null ? topic : touched(edit.topic()), edit.partition());
         touches.created |= touches.changes == 0 && edit.creates();
         if (source.offset() == nextElection && edit.elects(unfenced) && (source.baseOffset() <= unfencedAt
             || source.offset() - unfencedAt >= EditReader.SPLIT)) {
@@ -104,16 +124,20 @@ final class Backfill implements Edit.Sink {
         }
     }
 
-    private Touches touches(DirectoryId topic, int number) {
-        if (topic != lastTopicId) {
-            lastTopicId = topic;
-            lastTopic = partitions.computeIfAbsent(topic, id -> new PartitionTable<>());
+    private PartitionTable<Touches> touched(DirectoryId topic) {
+        if (partitions.get(topic) == null) {
+            partitions.put(topic, new PartitionTable<>());
+            touchedTopics.add(topic);
         }
-        Touches touches = lastTopic.get(number);
+        return partitions.get(topic);
+    }
+
+    private static Touches touches(PartitionTable<Touches> topic, int number) {
+        Touches touches = topic.get(number);
         if (touches == null) {
             touches = new Touches();
             touches.number = number;
-            lastTopic.put(number, touches);
+            topic.put(number, touches);
         }
         return touches;
     }
@@ -167,19 +191,19 @@ final class Backfill implements Edit.Sink {
                 topic.partitions().all().forEach(this::clear);
             }
         }
-        partitions.forEach((id, touched) -> {
+        for (DirectoryId id : touchedTopics) {
             if (!created.contains(id)) {
                 NamedEntity topic = state.findOrAdd(Target.byId(Kind.TOPIC, id), Values.UNKNOWN);
-                touched.all().forEach(touches -> undo(topic, touches.number, touches));
+                partitions.get(id).all().forEach(touches -> undo(topic, touches.number, touches));
             }
-        });
-        partitions.clear();
+        }
+        partitions = null;
         return Optional.of(state);
     }
 
     private void clear(PartitionEntity partition) {
         DirectoryId topic = partition.id().orElseThrow();
-        touches(topic, partition.partition()).slots |= CLEARED;
+        touches(touched(topic), partition.partition()).slots |= CLEARED;
         uncounted.computeIfAbsent(topic, id -> new HashMap<>())
             .put(partition.partition(), partition.partitionState().get(PartitionState.PARTITION_EPOCH));
     }

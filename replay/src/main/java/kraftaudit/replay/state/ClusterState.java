@@ -17,9 +17,7 @@ public final class ClusterState {
     private long doubtedBelow;
     private final Map<Kind, Map<Object, NamedEntity>> byKey = new EnumMap<>(Kind.class);
     private final Map<String, NamedEntity> topicsByName = new HashMap<>();
-    /** The topic that was used last: batches mostly hold the records of one topic after the other. */
-    private NamedEntity lastTopic;
-    private DirectoryId lastTopicId;
+    private final IdTable<NamedEntity> topicsById = new IdTable<>();
     private int added;
     /** All topics in the order of reports; empty if that has to be found out. */
     private List<NamedEntity> topics = List.of();
@@ -153,11 +151,12 @@ public final class ClusterState {
 
     /** The topic, or null. */
     NamedEntity findTopic(DirectoryId id) {
-        if (id != lastTopicId) {
-            lastTopic = byKey.get(Kind.TOPIC).get(id);
-            lastTopicId = id;
-        }
-        return lastTopic;
+        return topicsById.get(id);
+    }
+
+    /** The topic of a record, or null. */
+    NamedEntity findTopic(PartitionEdit edit) {
+        return edit.topicIn(topicsById);
     }
 
     /** Whether some topic is known only by its id. */
@@ -170,7 +169,7 @@ public final class ClusterState {
         NamedEntity entity = new NamedEntity(target, unset, ++added);
         byKey.get(target.kind()).put(target.key(), entity);
         if (target.kind() == Kind.TOPIC) {
-            lastTopicId = null;
+            topicsById.put(entity.id().orElseThrow(), entity);
             topics = List.of();
             if (target.isNamed()) {
                 topicsByName.put(target.name(), entity);
@@ -188,7 +187,7 @@ public final class ClusterState {
         NamedEntity entity = byKey.get(target.kind()).remove(target.key());
         if (entity != null && target.kind() == Kind.TOPIC) {
             topicsByName.remove(entity.name(), entity);
-            lastTopicId = null;
+            topicsById.remove(entity.id().orElseThrow());
             topics = List.of();
         }
     }

@@ -1,6 +1,7 @@
 package kraftaudit.replay.state;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.reader.batch.Batches;
@@ -17,18 +18,35 @@ final class EditReader {
     private final Schemas schemas;
     private final RecordTypes types;
     private final Decoder decoder;
-    private final KnownRecords known;
+    private final long room;
     private final DecodedRecord values = new DecodedRecord();
     private final PartitionBytes bytes = new PartitionBytes();
-    private final PartitionEdit partition = new PartitionEdit();
+    /** The records of partitions that were read, and not yet passed on. */
+    private final PartitionEdit[] waiting = new PartitionEdit[PartitionEdit.AT_ONCE];
+    private int waitingCount;
+    private KnownRecords known;
+    /** By the numbers of the known records; null for partitions. */
+    private Edit[] edits;
+    /** Of the checkpoint before, if that agreed; otherwise null. */
+    private Agreement agreement;
     private boolean thorough;
 
-    /** @param repeated about how many records will come again */
-    EditReader(Schemas schemas, RecordTypes types, long repeated) {
+    /** @param checkpointLength of the longest checkpoint that may be compared, in bytes */
+    EditReader(Schemas schemas, RecordTypes types, long checkpointLength) {
         this.schemas = schemas;
         this.types = types;
         this.decoder = new Decoder(schemas, false);
-        this.known = new KnownRecords(repeated);
+        this.room = Math.min(4 * checkpointLength + (1 << 20), Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 12));
+        for (int i = 0; i < waiting.length; i++) {
+            waiting[i] = new PartitionEdit();
+        }
+        forget();
+    }
+
+    private void forget() {
+        known = new KnownRecords(room);
+        edits = new Edit[1 << 8];
+        agreement = null;
     }
 
     /** Decodes every record. The result must be the same. */
@@ -44,6 +62,7 @@ final class EditReader {
                     record(in, source, sink);
                 }
             }
+            passWaiting(source, sink);
             if (in.count() != SPLIT && uncounted.visibleEnd(in.endOffset()) == in.endOffset()) {
                 sink.decided();
             }
@@ -53,41 +72,89 @@ final class EditReader {
     /** @param origin what all its values get */
     ClusterState checkpoint(CheckpointFacts checkpoint, Origin origin) throws IOException {
         ClusterState state = new ClusterState(false);
-        checkpoint(checkpoint, origin, new StateEditor(state, Change.Listener.NONE, fault -> { }));
-        return state;
-    }
-
-    /** False if the checkpoint differs from the state, or may do so. */
-    boolean agrees(CheckpointFacts checkpoint, ClusterState state, Set<String> ignored) throws IOException {
-        Agreement agreement = new Agreement(state, ignored);
-        checkpoint(checkpoint, StateFold.origin(checkpoint), agreement);
-        return agreement.holds();
-    }
-
-    private void checkpoint(CheckpointFacts checkpoint, Origin origin, Edit.Sink sink) throws IOException {
+        Edit.Sink sink = new StateEditor(state, Change.Listener.NONE, fault -> { });
         Batches in = Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE);
         Source source = new Source(in, origin);
         while (in.nextBatch()) {
             while (in.nextRecord()) {
                 record(in, source, sink);
             }
+            passWaiting(source, sink);
         }
+        return state;
+    }
+
+    /**
+     * False if the checkpoint differs from the state, or may do so.
+     *
+     * @param ignored the same in every call
+     */
+    boolean agrees(CheckpointFacts checkpoint, ClusterState state, Set<String> ignored) throws IOException {
+        if (known.isFull()) {
+            forget();
+        }
+        Agreement check = agreement != null && agreement.isAbout(state) ? agreement : new Agreement(state, ignored);
+        check.begin();
+        Batches in = Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE);
+        Source source = new Source(in, StateFold.origin(checkpoint));
+        while (in.nextBatch()) {
+            while (in.nextRecord()) {
+                if (!check.takes(numberOf(in))) {
+                    record(in, source, check);
+                    passWaiting(source, check);
+                }
+            }
+        }
+        agreement = check.holds() ? check : null;
+        return agreement != null;
+    }
+
+    private int numberOf(Batches in) {
+        return thorough || in.fault().isPresent() ? KnownRecords.NONE : known.numberOf(in);
     }
 
     private void record(Batches in, Source source, Edit.Sink sink) {
         RecordTypes.RecordType type = in.key() == Batches.NO_KEY ? null : types.of(in.key());
+        if (type != null && type.effect() == RecordTypes.Effect.PARTITION && !thorough
+            && bytes.read(in, waiting[waitingCount])) {
+            if (++waitingCount == waiting.length) {
+                passWaiting(source, sink);
+            }
+        } else if (type == null || type.effect() != RecordTypes.Effect.NONE) {
+            passWaiting(source, sink);
+            source.moveTo(in.offset());
+            other(in, type, source, sink);
+        }
+    }
+
+    private void passWaiting(Source source, Edit.Sink sink) {
+        int count = waitingCount;
+        waitingCount = 0;
+        if (count > 1) {
+            sink.expect(waiting, count);
+        }
+        for (int i = 0; i < count; i++) {
+            source.moveTo(waiting[i].offset());
+            sink.edit(waiting[i], source);
+        }
+    }
+
+    /** @param type null if it is unknown */
+    private void other(Batches in, RecordTypes.RecordType type, Source source, Edit.Sink sink) {
         if (type == null) {
             sink.unreadable(in.key() == Batches.NO_KEY ? "record without a type" : "record type " + in.key(),
                 in.key() == Batches.NO_KEY, source);
         } else if (type.effect() == RecordTypes.Effect.PARTITION) {
-            if (!thorough && bytes.read(in, partition) || decodePartition(in, source, sink)) {
-                sink.edit(partition, source);
+            if (decode(in, source, sink)) {
+                Partitions.read(values, in.key() == Partitions.CREATE, in.offset(), waiting[0]);
+                sink.edit(waiting[0], source);
             }
-        } else if (type.effect() != RecordTypes.Effect.NONE) {
-            Edit edit = thorough || in.fault().isPresent() ? null : known.find(in);
+        } else {
+            int number = numberOf(in);
+            Edit edit = number != KnownRecords.NONE && number < edits.length ? edits[number] : null;
             if (edit == null && decode(in, source, sink)) {
                 edit = type.edit(values);
-                known.keep(in, edit);
+                keep(number, edit);
             }
             if (edit != null) {
                 sink.edit(edit, source);
@@ -95,12 +162,13 @@ final class EditReader {
         }
     }
 
-    private boolean decodePartition(Batches in, Source source, Edit.Sink sink) {
-        boolean decodes = decode(in, source, sink);
-        if (decodes) {
-            Partitions.read(values, in.key() == Partitions.CREATE, partition);
+    private void keep(int number, Edit edit) {
+        if (number >= edits.length) {
+            edits = Arrays.copyOf(edits, 2 * number);
         }
-        return decodes;
+        if (number != KnownRecords.NONE) {
+            edits[number] = edit;
+        }
     }
 
     private boolean decode(Batches in, Source source, Edit.Sink sink) {

@@ -6,56 +6,114 @@ import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.record.Cursor;
 
 /**
- * What records have said. The checkpoints of a capture hold mostly the same records, and a node that restarts again and again
- * repeats its registration. So equal bytes are decoded only once. Fast path only: the state is the same without it.
+ * Gives equal records the same number, counting from 0. The checkpoints of a capture hold mostly the same records in the same
+ * order, and a node that restarts again and again repeats its registration. So equal bytes are decoded only once. Fast path only:
+ * the state is the same without it.
  */
 final class KnownRecords {
-    /** Longer records are not kept, so that a hostile log cannot fill the memory. */
+    /** The number of a record that is not kept. */
+    static final int NONE = -1;
+
+    /** Longer records are not kept. */
     private static final int LONGEST = 1 << 12;
-    private static final int FEWEST = 1 << 10;
-    private static final int MOST = 1 << 18;
     /** How many neighbouring places a record can have. */
-    private static final int PROBES = 4;
+    private static final int PROBES = 32;
+    /** About what the arrays here, and those that are indexed by the numbers, need for a record besides its bytes. */
+    private static final int OVERHEAD = 64;
 
-    private final Said[] known;
+    private final long room;
     private final CRC32C crc = new CRC32C();
-    private int hash;
-    private int free;
+    /** The messages, one after the other. */
+    private byte[] bytes = new byte[2 * LONGEST];
+    /** By number: where the message begins, its key and version, its hash, and the record that last came after it. */
+    private int[] starts = new int[1 << 8];
+    private long[] types = new long[starts.length];
+    private int[] hashes = new int[starts.length];
+    private int[] followers = new int[starts.length];
+    /** Numbers plus 1, by hash. */
+    private int[] table = new int[2 * starts.length];
+    private int count;
+    private int last;
 
-    private record Said(int hash, int key, int version, byte[] bytes, Edit edit) {
+    /** @param room how many bytes of memory it may fill */
+    KnownRecords(long room) {
+        this.room = room;
     }
 
-    /** @param expected how many records are worth keeping */
-    KnownRecords(long expected) {
-        known = new Said[4 * Integer.highestOneBit((int) Math.max(FEWEST, Math.min(MOST, expected)))];
+    /** Whether it takes no new records. */
+    boolean isFull() {
+        return starts[count] + (long) count * OVERHEAD >= room;
     }
 
-    /** What a record says, or null if it has to be decoded. */
-    Edit find(Batches record) {
+    /** The number of the current record, which must have a key; or {@link #NONE}. */
+    int numberOf(Batches record) {
+        if (record.messageLength() > LONGEST) {
+            return NONE;
+        }
         Cursor message = record.message();
+        long type = (long) record.key() << 32 | record.version() & 0xffff_ffffL;
+        int number = followers[last];
+        if (number >= count || !matches(number, type, message)) {
+            number = search(type, message);
+            if (number == NONE) {
+                return NONE;
+            }
+            followers[last] = number;
+        }
+        last = number;
+        return number;
+    }
+
+    private boolean matches(int number, long type, Cursor message) {
+        return types[number] == type
+            && Arrays.equals(bytes, starts[number], starts[number + 1], message.bytes(), message.index(), message.endIndex());
+    }
+
+    private int search(long type, Cursor message) {
         crc.reset();
         crc.update(message.bytes(), message.index(), message.remaining());
-        hash = (int) crc.getValue();
+        int hash = (int) crc.getValue();
         for (int i = 0; i < PROBES; i++) {
-            free = hash + i & known.length - 1;
-            Said said = known[free];
-            if (said == null) {
-                return null;
+            int place = hash + i & table.length - 1;
+            int number = table[place] - 1;
+            if (number == NONE) {
+                return isFull() ? NONE : add(place, hash, type, message);
             }
-            if (said.hash == hash && said.key == record.key() && said.version == record.version()
-                && Arrays.equals(said.bytes, 0, said.bytes.length, message.bytes(), message.index(), message.endIndex())) {
-                return said.edit;
+            if (hashes[number] == hash && matches(number, type, message)) {
+                return number;
             }
         }
-        return null;
+        return NONE;
     }
 
-    /** Remembers the record that {@link #find} has just missed. */
-    void keep(Batches record, Edit edit) {
-        Cursor message = record.message();
-        if (message.remaining() <= LONGEST) {
-            known[free] = new Said(hash, record.key(), record.version(),
-                Arrays.copyOfRange(message.bytes(), message.index(), message.endIndex()), edit);
+    private int add(int place, int hash, long type, Cursor message) {
+        int start = starts[count];
+        if (start + LONGEST > bytes.length) {
+            bytes = Arrays.copyOf(bytes, (int) Math.min(2L * bytes.length, room + LONGEST));
+        }
+        System.arraycopy(message.bytes(), message.index(), bytes, start, message.remaining());
+        types[count] = type;
+        hashes[count] = hash;
+        table[place] = ++count;
+        starts[count] = start + message.remaining();
+        if (count == starts.length - 1) {
+            grow();
+        }
+        return count - 1;
+    }
+
+    private void grow() {
+        starts = Arrays.copyOf(starts, 2 * starts.length);
+        types = Arrays.copyOf(types, starts.length);
+        hashes = Arrays.copyOf(hashes, starts.length);
+        followers = Arrays.copyOf(followers, starts.length);
+        table = new int[2 * starts.length];
+        for (int number = 0; number < count; number++) {
+            int place = hashes[number] & table.length - 1;
+            while (table[place] != 0) {
+                place = place + 1 & table.length - 1;
+            }
+            table[place] = number + 1;
         }
     }
 }

@@ -6,6 +6,9 @@ final class NamedEntity extends Entity {
 
     private final Target target;
     private final int serial;
+    /** Both are asked for every record of a topic's partitions. */
+    private final boolean named;
+    private final int hash;
     private Values values;
     /** The record that set each value. Replaced and never changed, so that frozen copies share it. */
     private Origin[] origins = NO_ORIGINS;
@@ -19,6 +22,8 @@ final class NamedEntity extends Entity {
         this.serial = serial;
         this.target = target;
         this.values = values;
+        this.named = target.isNamed();
+        this.hash = super.hashCode();
     }
 
     @Override
@@ -28,7 +33,22 @@ final class NamedEntity extends Entity {
 
     @Override
     public String name() {
-        return target.isNamed() ? target.name() : target.key().toString();
+        return named ? target.name() : target.key().toString();
+    }
+
+    @Override
+    public boolean isNamed() {
+        return named;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || super.equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
     }
 
     @Override

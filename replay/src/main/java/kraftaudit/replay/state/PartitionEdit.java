@@ -3,23 +3,28 @@ package kraftaudit.replay.state;
 import java.util.List;
 import kraftaudit.reader.identity.DirectoryId;
 
-/** What the current record says about a partition. One instance serves all records of a log. */
+/** What a record says about a partition. A few instances serve all records of a log. */
 final class PartitionEdit {
+    /** How many are read before they are applied, see {@link Edit.Sink#expect}. */
+    static final int AT_ONCE = 64;
+
     private static final Value[] SMALL_NUMBERS = new Value[1 << 12];
 
     private final Value[] given = new Value[PartitionState.SLOTS];
     /** A bit for each slot that the record sets. */
     private int touched;
     private Patch others;
-    private DirectoryId topic = DirectoryId.ZERO;
+    private long offset;
+    private long topicMost;
+    private long topicLeast;
     private int partition;
     private boolean creates;
 
     /** @param whole whether the record is a PartitionRecord, which sets every value */
-    void begin(long topicMost, long topicLeast, int number, boolean whole) {
-        if (topicMost != topic.mostSignificant() || topicLeast != topic.leastSignificant()) {
-            topic = new DirectoryId(topicMost, topicLeast);
-        }
+    void begin(long recordOffset, long most, long least, int number, boolean whole) {
+        offset = recordOffset;
+        topicMost = most;
+        topicLeast = least;
         partition = number;
         creates = whole;
         touched = 0;
@@ -40,8 +45,17 @@ final class PartitionEdit {
         }
     }
 
+    long offset() {
+        return offset;
+    }
+
     DirectoryId topic() {
-        return topic;
+        return new DirectoryId(topicMost, topicLeast);
+    }
+
+    /** What a table has for its topic, or null. */
+    <T> T topicIn(IdTable<T> table) {
+        return table.get(topicMost, topicLeast);
     }
 
     int partition() {
@@ -69,21 +83,14 @@ final class PartitionEdit {
         return sets(PartitionState.LEADER) && ((Value.Ids) given[PartitionState.LEADER]).has(broker);
     }
 
-    /** The partition after the record. A change raises the epochs, which it does not hold. Equal values stay the same objects. */
-    PartitionState on(PartitionState before) {
-        PartitionState base = creates ? PartitionState.ABSENT : before;
-        Value[] slots = base.copyOfSlots();
-        for (int left = touched; left != 0; left &= left - 1) {
-            int slot = Integer.numberOfTrailingZeros(left);
-            slots[slot] = before.has(slot, given[slot]) ? before.get(slot) : given[slot];
-        }
-        if (!creates) {
-            slots[PartitionState.PARTITION_EPOCH] = plus(slots[PartitionState.PARTITION_EPOCH], 1);
-            if (sets(PartitionState.LEADER)) {
-                slots[PartitionState.LEADER_EPOCH] = plus(slots[PartitionState.LEADER_EPOCH], 1);
-            }
-        }
-        return new PartitionState(slots, others == null ? base.others() : others.on(base.others()).after(), before);
+    /** The value of a slot that it {@link #sets}. */
+    Value get(int slot) {
+        return given[slot];
+    }
+
+    /** The fields without a slot after the record. */
+    Values others(Values before) {
+        return others == null ? before : others.on(before).after();
     }
 
     /** Whether this is a PartitionRecord with exactly these values. */
@@ -98,7 +105,7 @@ final class PartitionEdit {
 
     /** A missing value stays as it is. */
     static Value plus(Value value, int more) {
-        return value instanceof Value.Number known ? number(known.number() + more) : value;
+        return more != 0 && value instanceof Value.Number known ? number(known.number() + more) : value;
     }
 
     /** Threads may race here: the values are immutable and equal. */

@@ -8,9 +8,14 @@ final class PartitionEntity extends Entity {
     private final int number;
     private final int hash;
     private PartitionState state;
-    /** The record that set all values that {@link #later} has no record for. */
+    /** The record that set all values that no later one has changed. */
     private final Origin first;
-    /** By slot, and last for the fields without one; null until a value changes. */
+    /** The records that last changed what most records change; null until then. */
+    private Origin ofIsr;
+    private Origin ofLeader;
+    private Origin ofLeaderEpoch;
+    private Origin ofPartitionEpoch;
+    /** The same for the other slots, and last for the fields without one. */
     private Origin[] later;
 
     PartitionEntity(NamedEntity topic, int number, PartitionState state, Origin first) {
@@ -18,7 +23,7 @@ final class PartitionEntity extends Entity {
         this.number = number;
         this.state = state;
         this.first = first;
-        this.hash = super.hashCode();
+        this.hash = topic.hashCode() + 1 + number;
     }
 
     @Override
@@ -29,6 +34,11 @@ final class PartitionEntity extends Entity {
     @Override
     public String name() {
         return topic.name() + "-" + number;
+    }
+
+    @Override
+    public boolean isNamed() {
+        return topic.isNamed();
     }
 
     @Override
@@ -78,12 +88,23 @@ final class PartitionEntity extends Entity {
 
     /** Also for a value that was removed. */
     Origin originOfSlot(int slot) {
-        return later == null || later[slot] == null ? first : later[slot];
+        Origin origin = switch (slot) {
+            case PartitionState.ISR -> ofIsr;
+            case PartitionState.LEADER -> ofLeader;
+            case PartitionState.LEADER_EPOCH -> ofLeaderEpoch;
+            case PartitionState.PARTITION_EPOCH -> ofPartitionEpoch;
+            default -> later == null ? null : later[slot];
+        };
+        return origin == null ? first : origin;
     }
 
     @Override
     Entity frozen() {
         PartitionEntity copy = new PartitionEntity(topic.frozen(), number, state, first);
+        copy.ofIsr = ofIsr;
+        copy.ofLeader = ofLeader;
+        copy.ofLeaderEpoch = ofLeaderEpoch;
+        copy.ofPartitionEpoch = ofPartitionEpoch;
         copy.later = later == null ? null : Arrays.copyOf(later, later.length);
         return copy;
     }
@@ -91,15 +112,15 @@ final class PartitionEntity extends Entity {
     /** Takes the values that differ between two states, with the record that set them. */
     void move(PartitionState before, PartitionState after, Origin origin) {
         PartitionState result = before == state || !after.exists() ? after : state;
-        for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
-            if (before.get(slot) != after.get(slot)) {
-                result = result == after ? after : result.with(slot, after.get(slot));
-                setBy(slot, origin);
+        for (int slot = 0, left = before.slotsUnlike(after); left != 0; slot++, left >>= 1) {
+            if ((left & 1) == 0) {
+                continue;
             }
-        }
-        if (before.others() != after.others()) {
-            result = new PartitionState(result.copyOfSlots(), after.others());
-            setBy(PartitionState.SLOTS, origin);
+            if (result != after) {
+                result = slot < PartitionState.SLOTS ? result.with(slot, after.get(slot))
+                    : new PartitionState(result.copyOfSlots(), after.others());
+            }
+            setBy(slot, origin);
         }
         state = result;
     }
@@ -110,10 +131,16 @@ final class PartitionEntity extends Entity {
     }
 
     private void setBy(int slot, Origin origin) {
-        if (later == null) {
-            later = new Origin[PartitionState.SLOTS + 1];
+        switch (slot) {
+            case PartitionState.ISR -> ofIsr = origin;
+            case PartitionState.LEADER -> ofLeader = origin;
+            case PartitionState.LEADER_EPOCH -> ofLeaderEpoch = origin;
+            case PartitionState.PARTITION_EPOCH -> ofPartitionEpoch = origin;
+            default -> {
+                later = later == null ? new Origin[PartitionState.SLOTS + 1] : later;
+                later[slot] = origin;
+            }
         }
-        later[slot] = origin;
     }
 
     /** Its values, with those that were set below an offset unknown. */

@@ -6,6 +6,7 @@ import kraftaudit.reader.batch.Batches;
 final class Source {
     private final Batches in;
     private final Origin checkpoint;
+    private long offset;
 
     /** @param checkpoint null for a log */
     Source(Batches in, Origin checkpoint) {
@@ -13,12 +14,17 @@ final class Source {
         this.checkpoint = checkpoint;
     }
 
+    /** The record is the one at this offset in the current batch. */
+    void moveTo(long recordOffset) {
+        offset = recordOffset;
+    }
+
     boolean isCheckpoint() {
         return checkpoint != null;
     }
 
     long offset() {
-        return checkpoint != null ? checkpoint.offset() : in.offset();
+        return checkpoint != null ? checkpoint.offset() : offset;
     }
 
     long baseOffset() {
@@ -26,6 +32,6 @@ final class Source {
     }
 
     Origin origin() {
-        return checkpoint != null ? checkpoint : new Origin(in.offset(), in.epoch(), in.baseTimestamp(), false);
+        return checkpoint != null ? checkpoint : new Origin(offset, in.epoch(), in.baseTimestamp(), false);
     }
 }

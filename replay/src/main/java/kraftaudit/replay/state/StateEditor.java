@@ -5,10 +5,17 @@ import java.util.function.Consumer;
 
 /** Applies edits to a state, and passes on what they change. */
 final class StateEditor implements Edit.Sink {
+    /** Fewer topics than this fit in the processor's cache. */
+    private static final int FEW_TOPICS = 256;
+
     private final ClusterState state;
     private final Change.Listener listener;
     private final Consumer<Unreplayable> faults;
     private final Patch removal = new Patch(true);
+    private final NamedEntity[] topics = new NamedEntity[PartitionEdit.AT_ONCE];
+    private final PartitionEntity[] partitions = new PartitionEntity[PartitionEdit.AT_ONCE];
+    /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
+    private int fetched;
 
     StateEditor(ClusterState state, Change.Listener listener, Consumer<Unreplayable> faults) {
         this.state = state;
@@ -39,9 +46,34 @@ final class StateEditor implements Edit.Sink {
 
     // ---- partitions ----
 
+    /** Each loop goes one step further on the way to the values of all these partitions. */
+    @Override
+    public void expect(PartitionEdit[] edits, int count) {
+        if (state.all(Kind.TOPIC).size() < FEW_TOPICS) {
+            return;
+        }
+        int read = 0;
+        for (int i = 0; i < count; i++) {
+            topics[i] = state.findTopic(edits[i]);
+        }
+        for (int i = 0; i < count; i++) {
+            read += topics[i] == null ? 0 : topics[i].partitionCount();
+        }
+        for (int i = 0; i < count; i++) {
+            partitions[i] = topics[i] == null ? null : topics[i].partitions().get(edits[i].partition());
+        }
+        for (int i = 0; i < count; i++) {
+            read += partitions[i] == null ? 0 : partitions[i].partitionState().isrCount();
+        }
+        for (int i = 0; i < count; i++) {
+            read += partitions[i] == null ? 0 : partitions[i].partitionState().isr().count();
+        }
+        fetched += read;
+    }
+
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        NamedEntity topic = state.findTopic(edit.topic());
+        NamedEntity topic = state.findTopic(edit);
         PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.partition());
         if (partition == null) {
             add(topic, edit, source);
@@ -54,7 +86,7 @@ final class StateEditor implements Edit.Sink {
                 .with(PartitionState.PARTITION_EPOCH, before.get(PartitionState.PARTITION_EPOCH))
                 .with(PartitionState.LEADER_EPOCH, before.get(PartitionState.LEADER_EPOCH)));
         }
-        move(partition, before, edit.on(before), source);
+        move(partition, before, new PartitionState(before, edit), source);
     }
 
     private void add(NamedEntity known, PartitionEdit edit, Source source) {
@@ -66,7 +98,7 @@ final class StateEditor implements Edit.Sink {
         NamedEntity topic = known != null ? known : state.add(Target.byId(Kind.TOPIC, edit.topic()), Values.UNKNOWN);
         PartitionState before = edit.creates() ? PartitionState.ABSENT : PartitionState.UNKNOWN;
         Origin origin = source.origin();
-        PartitionEntity partition = new PartitionEntity(topic, edit.partition(), edit.on(before), origin);
+        PartitionEntity partition = new PartitionEntity(topic, edit.partition(), new PartitionState(before, edit), origin);
         topic.partitions().put(edit.partition(), partition);
         if (listener != Change.Listener.NONE) {
             listener.partitionChanged(new PartitionChange(partition, before, partition.partitionState(), origin,

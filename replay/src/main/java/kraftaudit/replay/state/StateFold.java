@@ -60,7 +60,7 @@ public final class StateFold implements AutoCloseable {
             .filter(facts -> facts.usable() && (branch.copies().contains(facts.copy()) || leadsTo(facts)))
             .sorted(Comparator.comparing(CheckpointFacts::id)).toList();
         this.reader = new EditReader(schemas.with(profile), new RecordTypes(profile.apiKey(), partitions),
-            checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length() / 256);
+            checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length());
         this.uncounted = new Uncounted(branch.state().transactions(), held);
         this.position = pieces.isEmpty() ? 0 : pieces.get(0).from();
         this.begun = position == 0 && !pieces.isEmpty();
@@ -192,7 +192,7 @@ public final class StateFold implements AutoCloseable {
             return open;
         }
         if (openFor == null || openFor.scan() != piece.scan()) {
-            open = Batches.open(piece.scan().file()).withoutNoOps();
+            open = Batches.open(piece.scan(), piece.from(), piece.to()).withoutNoOps();
         }
         openFor = piece;
         open.seek(List.of(piece.run()), from, end);

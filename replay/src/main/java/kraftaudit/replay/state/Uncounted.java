@@ -13,8 +13,8 @@ import kraftaudit.replay.copy.Transaction;
  * transaction is known before the records are read again, so no record has to be held back.
  */
 final class Uncounted {
-    private final List<EpochRange> parts = new ArrayList<>();
-    private final List<EpochRange> ended = new ArrayList<>();
+    private final Ranges parts = new Ranges();
+    private final Ranges ended = new Ranges();
 
     Uncounted(List<Transaction> transactions, HeldOffsets line) {
         List<EpochRange> gaps = line.gaps();
@@ -28,25 +28,36 @@ final class Uncounted {
             }
             long cut = gap < gaps.size() ? gaps.get(gap).baseOffset() : Long.MAX_VALUE;
             long end = transaction.end().map(RecordAt::offset).orElse(Math.min(behind, cut) - 1);
-            (transaction.outcome() == Transaction.Outcome.ENDED ? ended : parts).add(new EpochRange(begin, end + 1, -1));
+            (transaction.outcome() == Transaction.Outcome.ENDED ? ended : parts).all.add(new EpochRange(begin, end + 1, -1));
         }
     }
 
     /** Whether the data record at an offset does not count. */
     boolean has(long offset) {
-        return !parts.isEmpty() && begin(parts, offset) <= offset;
-    }
-
-    /** The base offset of the first range that ends after an offset. */
-    private static long begin(List<EpochRange> ranges, long offset) {
-        if (ranges.isEmpty() || ranges.get(ranges.size() - 1).endOffset() <= offset) {
-            return Long.MAX_VALUE;
-        }
-        return ranges.get(Sorted.first(ranges.size(), i -> ranges.get(i).endOffset() > offset)).baseOffset();
+        return parts.begin(offset) <= offset;
     }
 
     /** How far records are visible at a high watermark: within a transaction, only up to its beginning. */
     long visibleEnd(long highWatermark) {
-        return Math.min(highWatermark, begin(ended, highWatermark));
+        return Math.min(highWatermark, ended.begin(highWatermark));
+    }
+
+    private static final class Ranges {
+        private final List<EpochRange> all = new ArrayList<>();
+        /** The last answer, and the offsets that it holds for. Nearly every question is about a record just after the last. */
+        private long begin;
+        private long from;
+        private long to;
+
+        /** The base offset of the first range that ends after an offset. */
+        long begin(long offset) {
+            if (offset < from || offset >= to) {
+                int index = Sorted.first(all.size(), i -> all.get(i).endOffset() > offset);
+                from = offset;
+                to = index < all.size() ? all.get(index).endOffset() : Long.MAX_VALUE;
+                begin = index < all.size() ? all.get(index).baseOffset() : Long.MAX_VALUE;
+            }
+            return begin;
+        }
     }
 }
