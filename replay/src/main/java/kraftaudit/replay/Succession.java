@@ -48,6 +48,18 @@ final class Succession {
         boolean ahead(Standing other) {
             return lastEpoch > other.lastEpoch || lastEpoch == other.lastEpoch && end > other.end;
         }
+
+        /** Written out, to compare the numbers before the logs. */
+        @Override
+        public boolean equals(Object other) {
+            return this == other || other instanceof Standing that && end == that.end && lastEpoch == that.lastEpoch
+                && elector.voter().id() == that.elector.voter().id() && elector.equals(that.elector) && log.equals(that.log);
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(end);
+        }
     }
 
     private final Quorum quorum;

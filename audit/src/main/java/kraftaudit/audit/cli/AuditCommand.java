@@ -45,7 +45,6 @@ import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
-import kraftaudit.replay.access.Authorizer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -180,7 +179,7 @@ final class AuditCommand extends CaptureCommand {
             throw new WrongUsage("--at, --since and --until go with the short report or --output; `kraft-audit timeline` has "
                 + "them for every format");
         }
-        if (!authorizer.given().equals(Authorizer.UNKNOWN) && !withAccess) {
+        if (authorizer.isGiven() && !withAccess) {
             throw new WrongUsage("--super-users and --allow-everyone go with --with-access");
         }
         if (folder.isPresent()) {

@@ -17,6 +17,10 @@ final class AuthorizerOptions {
         description = "allow.everyone.if.no.acl.found (default: from server.properties)")
     private Optional<Boolean> allowEveryone = Optional.empty();
 
+    boolean isGiven() throws WrongUsage {
+        return given().superUsers().isPresent() || allowEveryone.isPresent();
+    }
+
     Authorizer given() throws WrongUsage {
         Set<String> users = Authorizer.principals(String.join(";", superUsers));
         for (String user : new TreeSet<>(users)) {

@@ -13,6 +13,9 @@ public final class Main {
 
     /** Runs one command and exits with its code. */
     public static void main(String[] args) {
+        // No option needs picocli's converters for these types, or a generated class for reflection. Both slow the start.
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+        System.setProperty("sun.reflect.inflationThreshold", "1000");
         Preloader.startIfUseful(args);
         PrintWriter err = new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), false);
         StandardOutput out = new StandardOutput();

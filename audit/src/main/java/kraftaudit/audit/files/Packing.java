@@ -50,7 +50,8 @@ enum Packing {
     static Optional<Start> find(byte[] head) {
         String text = new String(head, StandardCharsets.ISO_8859_1);
         for (int at = 0; at < head.length && head[at] != 0; at++) {
-            boolean magic = text.startsWith("ustar", at + TAR_MAGIC_AT);
+            boolean magic = at + TAR_MAGIC_AT < head.length && head[at + TAR_MAGIC_AT] == 'u'
+                && text.startsWith("ustar", at + TAR_MAGIC_AT);
             // The oldest format of tar has no magic bytes, only a checksum.
             if ((magic || at == 0) && isTarHeader(head, at)) {
                 return Optional.of(new Start(TAR, at));

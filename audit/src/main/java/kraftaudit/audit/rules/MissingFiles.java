@@ -75,7 +75,7 @@ public final class MissingFiles {
                 // Such a folder can contain a whole copy, unless it is the one that file systems create for themselves.
                 verdict.broken(file.ownName().equals("lost+found") ? NOTE : IRREGULAR, Where.file("", file), file.name(), "",
                     notRead(file));
-            } else if (file.kind() == FileKind.FOREIGN && file.note().equals("empty folder") && !file.name().contains("/")) {
+            } else if (file.isEmptyFolder() && !file.name().contains("/")) {
                 verdict.broken(inPlaceOfCopy, Where.file("", file), file.name(), "a log directory",
                     "empty folder: nothing was copied to it");
             } else if (file.kind() == FileKind.SYMBOLIC_LINK) {

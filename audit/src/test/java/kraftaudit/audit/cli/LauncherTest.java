@@ -29,8 +29,8 @@ class LauncherTest {
     private static final Path INSTALLED = Path.of("..", "gui", "src", "package", "bin", "kraft-audit");
     /** What the launcher may use besides Java and Maven; flock is left out where its absence is under test. */
     private static final List<String> TOOLS =
-            List.of("bash", "cat", "cksum", "du", "env", "find", "grep", "mkdir", "mv", "readlink", "rm", "sed", "sleep", "sort",
-            "tail", "touch", "tr", "uname", "wc");
+            List.of("awk", "bash", "cat", "cksum", "du", "env", "find", "grep", "mkdir", "mv", "readlink", "rm", "sed", "sleep",
+            "sort", "tail", "touch", "tr", "uname", "wc");
 
     @TempDir
     Path folder;
@@ -252,7 +252,7 @@ class LauncherTest {
         // what is in an archive may be a thousand times as long
         write(folder.resolve("small.zip"), "x");
         assertFalse(run(project, Map.of(), "./kraft-audit", "audit", folder + "/small.zip").out().contains(oneCompiler));
-        String fewMethods = "[-XX:Tier3InvocationThreshold=1000]";
+        String fewMethods = "[-XX:Tier3InvocationThreshold=400]";
         for (long kilobytes : new long[] {32_767, 32_768, 524_287, 524_288, 2_097_151, 2_097_152}) {
             Files.delete(tools.resolve("du"));
             script(tools.resolve("du"), "#!/bin/sh\nprintf '7\\tlogs\\n" + kilobytes + "\\ttotal\\n'\n");

@@ -13,6 +13,13 @@ import java.util.OptionalLong;
  * @param note   why it is not used, or what is odd about its name; empty if the kind says it all
  */
 public record CapturedFile(Path path, String name, FileKind kind, long length, String note) {
+    static final String EMPTY_FOLDER = "empty folder";
+
+    /** Whether it is a folder without any file in it, at any depth. */
+    public boolean isEmptyFolder() {
+        return kind == FileKind.FOREIGN && note.equals(EMPTY_FOLDER);
+    }
+
     /** The last part of its name. A file like {@code NAME (1).log} that is taken for {@code NAME.log} has the latter. */
     public String ownName() {
         String own = name.substring(name.lastIndexOf('/') + 1);

@@ -117,7 +117,7 @@ final class FolderWalk {
         if (depth == 0 || !onlyForeign) {
             return new Rest(files, count);
         }
-        String note = count == 0 ? "empty folder" : "folder without a log directory, " + count
+        String note = count == 0 ? CapturedFile.EMPTY_FOLDER : "folder without a log directory, " + count
             + (count == 1 ? " file" : " files");
         return Rest.of(new CapturedFile(folder, name, FileKind.FOREIGN, 0, note), count);
     }
@@ -131,7 +131,7 @@ final class FolderWalk {
         List<CapturedFile> files = new ArrayList<>();
         long count = 0;
         for (Entry entry : entries) {
-            Rest rest = log.equals(Optional.of(entry)) ? metadataFolder(entry, join(name, shown(entry)), depth)
+            Rest rest = log.orElse(null) == entry ? metadataFolder(entry, join(name, shown(entry)), depth)
                 : member(entry, name, depth, Role.LOG_DIRECTORY);
             files.addAll(rest.files());
             count += rest.count();

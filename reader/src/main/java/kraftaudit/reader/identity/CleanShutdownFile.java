@@ -12,7 +12,10 @@ import java.util.OptionalLong;
  * it to a class with these two fields, which accepts {@code "13"} for 13, and ignores any other field.
  */
 final class CleanShutdownFile {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Only for values that are not plain numbers: starting it takes a tenth of a small audit. */
+    private static final class Mapper {
+        static final ObjectMapper JSON = new ObjectMapper();
+    }
 
     private CleanShutdownFile() {
     }
@@ -34,18 +37,18 @@ final class CleanShutdownFile {
     }
 
     private static OptionalLong brokerEpoch(String text, SmallFile file) {
-        try (JsonParser parser = JSON.createParser(text)) {
+        try (JsonParser parser = JsonTree.parser(text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return OptionalLong.empty();
             }
             Long epoch = null;
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 String field = parser.currentName();
-                parser.nextToken();
+                boolean plain = parser.nextToken() == JsonToken.VALUE_NUMBER_INT;
                 if (field.equals("version")) {
-                    file.says(field, String.valueOf(JSON.readValue(parser, int.class)));
+                    file.says(field, Integer.toString(plain ? parser.getIntValue() : Mapper.JSON.readValue(parser, int.class)));
                 } else if (field.equals("brokerEpoch")) {
-                    epoch = JSON.readValue(parser, Long.class);
+                    epoch = plain ? Long.valueOf(parser.getLongValue()) : Mapper.JSON.readValue(parser, Long.class);
                     file.says(field, String.valueOf(epoch));
                 } else {
                     parser.skipChildren();
