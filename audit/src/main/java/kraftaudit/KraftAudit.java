@@ -109,7 +109,7 @@ public final class KraftAudit implements AutoCloseable {
      */
     public ClusterState state(CaptureHistory cluster, Moment at) throws IOException {
         Branch main = cluster.main().orElseThrow(() -> new IllegalArgumentException("no copy of this cluster holds a log"));
-        try (StateFold fold = new StateFold(cluster, main, capture.schemas(), capture.profile())) {
+        try (StateFold fold = capture.analysis(cluster).replay(main, true)) {
             long high = at.time(cluster).isPresent() ? KnownMoment.of(cluster, at).highWatermark() : Long.MAX_VALUE;
             fold.advance(Math.min(high, at.highWatermark(cluster)), Change.Listener.NONE);
             return fold.state();

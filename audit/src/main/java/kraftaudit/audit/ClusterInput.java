@@ -26,7 +26,7 @@ public record ClusterInput(CaptureHistory cluster, CaptureInput whole, List<Own>
     /** Finds here what several rules need, and what takes long if a log is large. */
     public ClusterInput(CaptureHistory cluster, CaptureInput whole) {
         this(cluster, whole, cluster.branches().stream().map(branch -> new Own(branch, branch.forkOffset().orElse(-1))).toList(),
-            cluster.main().map(branch -> Registrations.of(cluster, branch)));
+            cluster.main().map(branch -> Registrations.of(whole.analysis(cluster))));
     }
 
     /** The history of the cluster's metadata. */

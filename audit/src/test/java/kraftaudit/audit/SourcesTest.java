@@ -74,6 +74,18 @@ class SourcesTest {
     }
 
     @Test
+    void onlyTheAnalysisReplaysALog() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path source : sources("main")) {
+            String text = Files.readString(source);
+            if (text.contains("new StateFold(") && !text.startsWith("package kraftaudit.replay")) {
+                found.add(source.getFileName().toString());
+            }
+        }
+        assertEquals(List.of("Analysis.java"), found);
+    }
+
+    @Test
     void packagesAreSmallAndExplained() throws IOException {
         Map<Path, List<Path>> packages = sources("main").stream().filter(file -> !file.endsWith("module-info.java"))
             .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()));

@@ -51,6 +51,7 @@ public final class HistoryCampaign {
     static void history(long seed, Canary canary, Path folder, Map<String, Long> figures) throws Exception {
         Trial trial = Trial.of(seed, canary, folder);
         new StateJudge(trial, figures).judge();
+        new RegistryJudge(trial, figures).judge();
         new HealthJudge(trial, canary, figures).judge();
     }
 }

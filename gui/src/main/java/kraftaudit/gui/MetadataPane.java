@@ -87,8 +87,8 @@ final class MetadataPane extends VBox {
     }
 
     private StateFold at(Optional<Branch> branch, long highWatermark) throws IOException {
-        StateFold fold = new StateFold(model.report().cluster(),
-            branch.orElseThrow(() -> new IOException("no copy has a log")), capture.schemas(), capture.profile());
+        StateFold fold = capture.analysis(model.report().cluster())
+            .replay(branch.orElseThrow(() -> new IOException("no copy has a log")), true);
         fold.advance(highWatermark, Change.Listener.NONE);
         return fold;
     }

@@ -223,6 +223,16 @@ public final class Analysis {
         return walked().end();
     }
 
+    /**
+     * A replay of a branch that the caller moves and closes. It is for answers that stop at a moment, or that list more than fits
+     * in memory.
+     *
+     * @param partitions whether the state has partitions, which take most of the time to read
+     */
+    public StateFold replay(Branch branch, boolean partitions) {
+        return new StateFold(cluster, branch, schemas, profile, partitions);
+    }
+
     /** The last record of the main branch, or the checkpoint that is ahead of it. */
     public Origin last() {
         return walked().last();
@@ -304,7 +314,7 @@ public final class Analysis {
         long start = branch.held().startOffset();
         double length = Math.max(1, branch.held().endOffset() - start);
         progress.accept(0);
-        try (StateFold fold = new StateFold(cluster, branch, schemas, profile)) {
+        try (StateFold fold = replay(branch, true)) {
             ClusterWalk.Result result = ClusterWalk.along(cluster, branch, fold, observers, checkpoint ->
                 !compared.contains(checkpoint),
                 offset -> progress.accept((int) Math.min(99, 100 * ((offset - start) / length))));

@@ -64,7 +64,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         LastChange last = LastChange.of(history);
         CommittedVoters voters = CommittedVoters.of(history, recovery);
         RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList());
-        Readiness kip1262 = Readiness.of(history, whole.profile()).beside(found);
+        Readiness kip1262 = Readiness.of(report.analysis(), whole.profile()).beside(found);
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history));
         Undecided undecided = records.with(undecidedRules, report.findings().stream().anyMatch(Unread::isLogEnd));
         List<Answer> brief = new ArrayList<>(last.change().isEmpty() && last.isDecided() && !voters.ids().isEmpty()

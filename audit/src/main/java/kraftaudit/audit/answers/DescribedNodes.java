@@ -7,14 +7,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import kraftaudit.reader.event.Event;
+import kraftaudit.audit.Registry;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
@@ -117,7 +115,7 @@ final class DescribedNodes {
         Voter none = new Voter(-1, DirectoryId.ZERO, List.of(), new kraftaudit.reader.event.VersionRange(0, 0));
         copies.forEach((id, of) -> observers.put(id,
             state(id, of.size() == 1 ? of.get(0).id().directoryId() : Optional.empty(), none, NodeState.Role.OBSERVER, of, "")));
-        for (int broker : unfencedBrokers()) {
+        for (int broker : Registry.of(history, branch).advance(logEnd.orElse(highWatermark)).unfenced()) {
             if (voters.stream().noneMatch(v -> v.id() == broker)) {
                 observers.computeIfAbsent(broker, id ->
                     new NodeState(id, Optional.empty(), List.of(), NodeState.Role.OBSERVER, List.of(),
@@ -131,40 +129,5 @@ final class DescribedNodes {
         return new NodeState(observer.id(), observer.directoryId(), observer.endpoints(), observer.role(), observer.copies(),
             observer.logEndOffset(), observer.lag(),
             "leads without being an appended voter" + (observer.note().isEmpty() ? "" : "; " + observer.note()));
-    }
-
-    /** Ids of the brokers that are not fenced at the end of the log, or at the high watermark of an earlier moment. */
-    private List<Integer> unfencedBrokers() {
-        long limit = logEnd.orElse(highWatermark);
-        SortedMap<Integer, Boolean> fenced = new TreeMap<>();
-        long from = 0;
-        if (branch.held().startOffset() > 0 || branch.held().isEmpty()) {
-            Optional<CheckpointFacts> newest = history.copies().stream().filter(r -> branch.copies().contains(r.id().name()))
-                .flatMap(r -> r.checkpoints().stream()).filter(c -> c.usable() && c.id().endOffset() <= limit)
-                .max((a, b) -> a.id().compareTo(b.id()));
-            newest.flatMap(CheckpointFacts::scan).ifPresent(scan -> scan.events().forEach(event -> apply(event, fenced)));
-            from = newest.map(c -> c.id().endOffset()).orElse(0L);
-        }
-        for (LogState.Sourced sourced : branch.state().events()) {
-            long offset = sourced.event().at().offset();
-            if (offset >= from && offset < limit) {
-                apply(sourced.event(), fenced);
-            }
-        }
-        return fenced.entrySet().stream().filter(e -> !e.getValue()).map(java.util.Map.Entry::getKey).toList();
-    }
-
-    private static void apply(Event event, SortedMap<Integer, Boolean> fenced) {
-        if (event instanceof Event.RegisterBroker r) {
-            fenced.put(r.brokerId(), r.fenced());
-        } else if (event instanceof Event.BrokerRegistrationChange c && c.fenced() != 0) {
-            fenced.replace(c.brokerId(), c.fenced() > 0);
-        } else if (event instanceof Event.FenceBroker f) {
-            fenced.replace(f.brokerId(), true);
-        } else if (event instanceof Event.UnfenceBroker u) {
-            fenced.replace(u.brokerId(), false);
-        } else if (event instanceof Event.UnregisterBroker u) {
-            fenced.remove(u.brokerId());
-        }
     }
 }

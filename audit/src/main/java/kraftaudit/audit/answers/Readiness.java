@@ -8,6 +8,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.start.UpgradeChecks;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.record.Profile;
@@ -48,7 +49,8 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         }
     }
 
-    static Readiness of(CaptureHistory history, Profile profile) {
+    static Readiness of(Analysis analysis, Profile profile) {
+        CaptureHistory history = analysis.cluster();
         Optional<Branch> main = history.main();
         Optional<Integer> level = level(history);
         if (level.isEmpty()) {
@@ -64,7 +66,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
                 "metadata.version is " + MetadataVersions.shown(level.get())
                 + ", and no cluster id is recorded" + provisional);
         }
-        List<String> obstacles = obstacles(history, main.get(), first);
+        List<String> obstacles = obstacles(analysis, first);
         return new Readiness(State.NOT_NEEDED, obstacles,
             "metadata.version is " + MetadataVersions.shown(level.get()) + "; due from "
             + first + " on" + provisional + (obstacles.isEmpty() ? ""
@@ -89,9 +91,9 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
             .flatMap(newest -> Optional.ofNullable(newest.features().get(LogState.METADATA_VERSION)));
     }
 
-    private static List<String> obstacles(CaptureHistory history, Branch main, int first) {
+    private static List<String> obstacles(Analysis analysis, int first) {
         List<String> obstacles = new ArrayList<>();
-        List<Registrations.Registration> nodes = Registrations.of(history, main).current();
+        List<Registrations.Registration> nodes = Registrations.of(analysis).current();
         List<Registrations.Registration> behind = nodes.stream().filter(node -> {
             VersionRange range = node.features().get(LogState.METADATA_VERSION);
             return range != null && range.max() < first;
@@ -101,7 +103,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
                 : English.and(behind.stream().map(Registrations.Registration::subject).toList())
                     + (behind.size() == 1 ? " does" : " do") + " not support " + first);
         }
-        obstacles.addAll(UpgradeChecks.ofClusterId(history));
+        obstacles.addAll(UpgradeChecks.ofClusterId(analysis.cluster()));
         return obstacles;
     }
 

@@ -157,7 +157,7 @@ public final class ClusterChanges {
     }
 
     private void walk(Branch branch, long first, long end, Consumer<LoggedChange> listener) throws IOException {
-        try (StateFold fold = new StateFold(cluster, branch, whole.schemas(), whole.profile(), wanted.needsPartitions())) {
+        try (StateFold fold = whole.analysis(cluster).replay(branch, wanted.needsPartitions())) {
             fold.advance(first, Change.Listener.NONE);
             fold.advance(end, change -> {
                 if (change.entity().kind() == Kind.CONFIG && wanted.name().isPresent() && change.differences().stream()

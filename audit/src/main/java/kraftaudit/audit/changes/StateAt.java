@@ -35,7 +35,7 @@ public final class StateAt implements AutoCloseable {
         if (highWatermark < asked || fold.isEmpty()) {
             close();
             for (Branch main : cluster.main().stream().toList()) {
-                fold = Optional.of(new StateFold(cluster, main, whole.schemas(), whole.profile()));
+                fold = Optional.of(whole.analysis(cluster).replay(main, true));
             }
         }
         asked = highWatermark;

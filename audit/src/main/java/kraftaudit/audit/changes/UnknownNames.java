@@ -67,7 +67,7 @@ final class UnknownNames {
     private void search(CaptureInput capture, CaptureHistory cluster, Branch branch) throws IOException {
         // Partitions take most of the time. Only they show a name like orders-3, or the id of a topic whose name is unknown.
         boolean partitions = name.filter(glob -> glob.matches("(?s).*[-*?][0-9]*|.*[\\w-]{22}.*")).isPresent();
-        try (StateFold fold = new StateFold(cluster, branch, capture.schemas(), capture.profile(), partitions)) {
+        try (StateFold fold = capture.analysis(cluster).replay(branch, partitions)) {
             Change.Listener listener = new Change.Listener() {
                 @Override
                 public void changed(Change change) {

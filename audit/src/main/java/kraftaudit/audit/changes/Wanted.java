@@ -79,8 +79,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         String whole = entity.name();
         return Stream.of(whole, thing(entity), entity.topic().name()).anyMatch(called -> pattern.matcher(called).matches())
             || entity.acl().filter(acl -> acl.resourceName().equals(glob)).isPresent()
-            || entity.kind() == Kind.QUOTA && Stream.of(whole.split(", "))
-            .anyMatch(part -> pattern.matcher(part.substring(part.indexOf(' ') + 1)).matches());
+            || entity.quotaNames().values().stream().anyMatch(pattern.asMatchPredicate());
     }
 
     /** Whether names that begin like this can match. Saves most of the work where a cluster has millions of partitions. */
@@ -121,7 +120,7 @@ public record Wanted(Set<Kind> kinds, Optional<String> name, OptionalInt broker,
         return switch (entity.kind()) {
             case ACL -> value.apply(whole).isGiven() || value.apply(given).isGiven();
             case USER -> entity.name().equals(name);
-            case QUOTA -> (", " + entity.name() + ", ").contains(", user " + name + ", ");
+            case QUOTA -> name.equals(entity.quotaNames().get("user"));
             case TOKEN -> Stream.of(whole, given).anyMatch(one -> value.apply("owner").toString().equals(one)
                 || value.apply("requester").toString().equals(one)
                 || value.apply("renewers") instanceof Value.Names renewers && renewers.names().contains(one));

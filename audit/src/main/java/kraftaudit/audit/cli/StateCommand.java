@@ -68,8 +68,7 @@ final class StateCommand extends CaptureCommand {
             : Rows.json(out::print);
         for (CaptureHistory cluster : capture.clusters()) {
             for (Branch main : cluster.main().stream().toList()) {
-                try (StateFold fold = new StateFold(cluster, main, capture.schemas(), capture.profile(),
-                    wanted.wanted().needsPartitions())) {
+                try (StateFold fold = capture.analysis(cluster).replay(main, wanted.wanted().needsPartitions())) {
                     KnownMoment moment = KnownMoment.of(cluster, at);
                     fold.advance(moment.highWatermark(), Change.Listener.NONE);
                     write(capture.analysis(cluster), fold, moment, out, rows);

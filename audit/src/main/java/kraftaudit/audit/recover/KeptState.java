@@ -25,7 +25,7 @@ record KeptState(ClusterState state) {
     /** @throws RecoveryRefused if Kafka would have to replay a record that it cannot apply */
     static KeptState of(CaptureInput whole, CopyHistory source, KeptLog kept) throws IOException, RecoveryRefused {
         CaptureHistory alone = Replay.replay(List.of(source.scan()), whole.profile(), ReplayOptions.NONE).get(0);
-        try (StateFold fold = new StateFold(alone, alone.main().orElseThrow(), whole.schemas(), whole.profile())) {
+        try (StateFold fold = whole.analysis(alone).replay(alone.main().orElseThrow(), true)) {
             fold.advance(kept.endOffset(), Change.Listener.NONE);
             for (Unreplayable fault : fold.unreplayable()) {
                 long offset = fault.at().offset();

@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import kraftaudit.audit.Registrations.Registration;
+import kraftaudit.audit.Registry;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Node;
-import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Endpoint;
-import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -26,9 +25,13 @@ import kraftaudit.replay.copy.VoterSet;
 record Known(TreeSet<Integer> brokers, SortedMap<Integer, List<Endpoint>> controllers, List<Voter> voters) {
     static Known of(CopyHistory copy, long end, CaptureHistory cluster) {
         Known known = new Known(new TreeSet<>(), new TreeMap<>(), voters(copy, end, cluster));
-        copy.checkpoints().stream().filter(CheckpointFacts::usable).flatMap(checkpoint -> checkpoint.scan().stream())
-            .forEach(known::add);
-        copy.scan().segments().forEach(known::add);
+        for (Registration node : Registry.of(copy).advance(Long.MAX_VALUE).registrations()) {
+            if (node.current() && node.controller()) {
+                known.controllers.put(node.node(), node.endpoints());
+            } else if (node.current()) {
+                known.brokers.add(node.node());
+            }
+        }
         return known;
     }
 
@@ -36,20 +39,6 @@ record Known(TreeSet<Integer> brokers, SortedMap<Integer, List<Endpoint>> contro
         VoterSet last = copy.state().voters().at(end - 1).value().orElse(new VoterSet(List.of()));
         return !last.voters().isEmpty() ? last.voters() : cluster.main().stream().flatMap(main -> main.spans().stream())
             .reduce((one, later) -> later).flatMap(span -> span.voters()).map(VoterSet::voters).orElse(List.of());
-    }
-
-    private void add(Scan scan) {
-        for (Event event : scan.events()) {
-            if (event instanceof Event.RegisterBroker broker) {
-                brokers.add(broker.brokerId());
-            } else if (event instanceof Event.UnregisterBroker broker) {
-                brokers.remove(broker.brokerId());
-            } else if (event instanceof Event.RegisterController controller) {
-                controllers.put(controller.controllerId(), controller.endpoints());
-            } else if (event instanceof Event.UnregisterController controller) {
-                controllers.remove(controller.controllerId());
-            }
-        }
     }
 
     /**

@@ -56,7 +56,7 @@ final class LostChanges {
         LostChanges changes = new LostChanges(cluster);
         for (Branch branch : cluster.branches()) {
             long shared = Math.min(end, source.held().divergence(branch.held()).orElse(end));
-            try (StateFold fold = new StateFold(cluster, branch, whole.schemas(), whole.profile())) {
+            try (StateFold fold = whole.analysis(cluster).replay(branch, true)) {
                 changes.compare(kept, fold, shared, changes.firstLost(branch), shared < end);
             }
         }

@@ -17,8 +17,6 @@ import kraftaudit.replay.state.Kind;
 /** Says how the state in a checkpoint differs from that of the log. */
 public final class CheckpointWords {
     private static final int NAMED = 6;
-    /** Kafka's code for the log levels of a broker. */
-    private static final int BROKER_LOGGER = 8;
 
     private CheckpointWords() {
     }
@@ -35,7 +33,8 @@ public final class CheckpointWords {
     }
 
     private static boolean isLackOfSettings(Change change) {
-        return change.entity().resource().filter(of -> of.type() != ConfigResource.BROKER && of.type() != BROKER_LOGGER)
+        return change.entity().resource().filter(of -> of.type() != ConfigResource.BROKER
+            && of.type() != ConfigResource.BROKER_LOGGER)
             .isPresent()
             && change.differences().stream().noneMatch(difference -> difference.after().isGiven());
     }

@@ -42,7 +42,6 @@ public final class UpgradeChecks {
     private final Release release;
     private final boolean asked;
     private final List<Problem> found = new ArrayList<>();
-    private List<Registrations.Registration> registrations;
 
     private UpgradeChecks(Analysis analysis, ClusterState end) {
         this.analysis = analysis;
@@ -93,10 +92,7 @@ public final class UpgradeChecks {
     }
 
     private Stream<Registrations.Registration> registrations() {
-        if (registrations == null) {
-            registrations = Registrations.of(analysis.cluster(), analysis.cluster().main().orElseThrow()).current();
-        }
-        return registrations.stream();
+        return Registrations.of(analysis).current().stream();
     }
 
     private static int supported(Registrations.Registration node) {

@@ -9,6 +9,7 @@ package kraftaudit.replay.state;
 public record ConfigResource(int type, String name) {
     public static final int TOPIC = 2;
     public static final int BROKER = 4;
+    public static final int BROKER_LOGGER = 8;
     /** The default of all brokers. */
     public static final ConfigResource ALL_BROKERS = new ConfigResource(BROKER, "");
 

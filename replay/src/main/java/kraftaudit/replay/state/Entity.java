@@ -1,6 +1,8 @@
 package kraftaudit.replay.state;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.reader.identity.DirectoryId;
 
 /**
@@ -45,6 +47,12 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
     /** What these settings belong to; empty for other kinds. */
     public Optional<ConfigResource> resource() {
         return target().facts() instanceof ConfigResource resource ? Optional.of(resource) : Optional.empty();
+    }
+
+    /** Whom a quota is for, by Kafka's type of entity such as {@code user}; a default is {@code <default>}. Otherwise empty. */
+    public Map<String, String> quotaNames() {
+        return target().facts() instanceof Target.Quota quota ? quota.names().entrySet().stream().collect(
+            Collectors.toUnmodifiableMap(Map.Entry::getKey, part -> part.getValue().orElse(Target.Quota.DEFAULT))) : Map.of();
     }
 
     /** The topic of a partition; any other entity returns itself. */

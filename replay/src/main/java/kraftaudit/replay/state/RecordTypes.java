@@ -5,7 +5,10 @@ import static kraftaudit.replay.state.Brokers.TRUE;
 import static kraftaudit.replay.state.Codes.code;
 
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -183,12 +186,15 @@ final class RecordTypes {
     /** The parts have no order: a migration writes them in another one than a checkpoint. */
     private static Target quotaEntity(DecodedRecord in) {
         Set<String> names = new TreeSet<>();
+        Map<String, Optional<String>> byType = new HashMap<>();
         int parts = field(in, "entity");
         for (int part = in.first(parts); part < in.end(parts); part = in.end(part)) {
             int called = in.field(part, "entityName");
-            names.add(in.text(in.field(part, "entityType")) + " " + (in.isGiven(called) ? in.text(called) : "<default>"));
+            String type = in.text(in.field(part, "entityType"));
+            byType.put(type, in.isGiven(called) ? Optional.of(in.text(called)) : Optional.empty());
+            names.add(type + " " + byType.get(type).orElse(Target.Quota.DEFAULT));
         }
-        return Target.named(Kind.QUOTA, String.join(", ", names));
+        return new Target(Kind.QUOTA, byType, String.join(", ", names), new Target.Quota(byType));
     }
 
     /** ACLs are found by id, since the record that removes one has no other field. */

@@ -56,15 +56,20 @@ public final class StateFold implements AutoCloseable {
     public StateFold(CaptureHistory history, Branch branch, Schemas schemas, Profile profile, boolean partitions) {
         this.held = branch.held();
         this.pieces = LogPieces.of(history, branch);
-        this.checkpoints = history.copies().stream().flatMap(copy -> copy.checkpoints().stream())
-            .filter(facts -> facts.usable() && (branch.copies().contains(facts.copy()) || leadsTo(facts)))
-            .sorted(Comparator.comparing(CheckpointFacts::id)).toList();
+        this.checkpoints = checkpointsOf(history, branch);
         this.reader = new EditReader(schemas.with(profile), new RecordTypes(profile.apiKey(), partitions),
             checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length());
         this.uncounted = new Uncounted(branch.state().transactions(), held);
         this.position = pieces.isEmpty() ? 0 : pieces.get(0).from();
         this.begun = position == 0 && !pieces.isEmpty();
         this.state = new ClusterState(!begun);
+    }
+
+    /** The whole checkpoints on a branch, by end offset. */
+    public static List<CheckpointFacts> checkpointsOf(CaptureHistory history, Branch branch) {
+        return history.copies().stream().flatMap(copy -> copy.checkpoints().stream())
+            .filter(facts -> facts.usable() && (branch.copies().contains(facts.copy()) || leadsTo(branch.held(), facts)))
+            .sorted(Comparator.comparing(CheckpointFacts::id)).toList();
     }
 
     /** The state with every record below {@link #position} applied. It changes when the fold moves on. */
@@ -105,6 +110,10 @@ public final class StateFold implements AutoCloseable {
 
     /** Whether the branch holds the last record that a checkpoint covers. */
     boolean leadsTo(CheckpointFacts checkpoint) {
+        return leadsTo(held, checkpoint);
+    }
+
+    private static boolean leadsTo(HeldOffsets held, CheckpointFacts checkpoint) {
         return held.epochAt(checkpoint.id().endOffset() - 1).equals(OptionalInt.of(checkpoint.id().epoch()));
     }
 

@@ -1,5 +1,7 @@
 package kraftaudit.replay.state;
 
+import java.util.Map;
+import java.util.Optional;
 import kraftaudit.reader.identity.DirectoryId;
 
 /**
@@ -7,10 +9,16 @@ import kraftaudit.reader.identity.DirectoryId;
  *
  * @param key   identifies it among those of its kind
  * @param name  empty for a topic or an ACL if the record has only its id
- * @param facts what the name stands for: an {@link AclBinding}, a {@link ConfigResource} or a node id; otherwise null
+ * @param facts what the name stands for: an {@link AclBinding}, a {@link ConfigResource}, a {@link Quota} or a node id;
+ *              otherwise null
  */
 record Target(Kind kind, Object key, String name, Object facts) {
     static final Target CLUSTER = named(Kind.CLUSTER, RecordTypes.CLUSTER);
+
+    /** Whom a quota is for: a name for each type of entity, empty for its default. */
+    record Quota(Map<String, Optional<String>> names) {
+        static final String DEFAULT = "<default>";
+    }
 
     static Target named(Kind kind, String name) {
         return new Target(kind, name, name, null);
