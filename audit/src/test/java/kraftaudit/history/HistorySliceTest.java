@@ -1,12 +1,20 @@
 package kraftaudit.history;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.production.Production;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.state.StateFold;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,5 +72,28 @@ class HistorySliceTest {
     void aWeekAgreesWithItsTruth() throws Exception {
         Production.main(folder.resolve("week").toString(), "small");
         WeekJudge.judge(folder.resolve("week"));
+    }
+
+    /** The records before the oldest checkpoint are read twice, and both passes count. */
+    @Test
+    void progressMovesThroughBothPasses() throws Exception {
+        Production.main(folder.resolve("week").toString(), "small");
+        CaptureInput capture = Pipe.load(List.of(folder.resolve("week")), Pipe.Settings.defaults());
+        List<Integer> told = new ArrayList<>();
+        Analysis analysis = Analysis.of(capture.clusters(), List.of(), capture.schemas(), capture.profile(), told::add).get(0);
+        analysis.coverage();
+        assertMoves(told, 5);
+        told.clear();
+        Branch main = analysis.cluster().main().orElseThrow();
+        try (StateFold replay = analysis.replay(main, true)) {
+            analysis.skip(replay, main.held().startOffset());
+        }
+        assertMoves(told, 2);
+    }
+
+    private static void assertMoves(List<Integer> told, int steps) {
+        assertEquals(List.of(0, 100), List.of(told.get(0), told.get(told.size() - 1)));
+        assertEquals(told.stream().sorted().toList(), told);
+        assertTrue(told.stream().filter(percent -> percent > 0 && percent < 100).count() >= steps, told::toString);
     }
 }

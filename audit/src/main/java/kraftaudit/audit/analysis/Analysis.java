@@ -233,6 +233,18 @@ public final class Analysis {
         return new StateFold(cluster, branch, schemas, profile, partitions);
     }
 
+    /** Moves a {@link #replay} on to a high watermark, and reports the progress of that. */
+    public void skip(StateFold replay, long highWatermark) throws IOException {
+        progress.accept(0);
+        replay.reportTo(progress);
+        try {
+            replay.advance(highWatermark, Change.Listener.NONE);
+        } finally {
+            replay.reportTo(percent -> { });
+            progress.accept(100);
+        }
+    }
+
     /** The last record of the main branch, or the checkpoint that is ahead of it. */
     public Origin last() {
         return walked().last();
@@ -311,13 +323,11 @@ public final class Analysis {
         throws IOException {
         Set<CheckpointFacts> compared = Collections.newSetFromMap(new IdentityHashMap<>());
         checkpoints.forEach(result -> compared.add(result.withLog().checkpoint()));
-        long start = branch.held().startOffset();
-        double length = Math.max(1, branch.held().endOffset() - start);
         progress.accept(0);
         try (StateFold fold = replay(branch, true)) {
+            fold.reportTo(progress);
             ClusterWalk.Result result = ClusterWalk.along(cluster, branch, fold, observers, checkpoint ->
-                !compared.contains(checkpoint),
-                offset -> progress.accept((int) Math.min(99, 100 * ((offset - start) / length))));
+                !compared.contains(checkpoint));
             checkpoints.addAll(result.checkpoints());
             return result;
         }

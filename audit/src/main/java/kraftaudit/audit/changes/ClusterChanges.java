@@ -158,7 +158,7 @@ public final class ClusterChanges {
 
     private void walk(Branch branch, long first, long end, Consumer<LoggedChange> listener) throws IOException {
         try (StateFold fold = whole.analysis(cluster).replay(branch, wanted.needsPartitions())) {
-            fold.advance(first, Change.Listener.NONE);
+            whole.analysis(cluster).skip(fold, first);
             fold.advance(end, change -> {
                 if (change.entity().kind() == Kind.CONFIG && wanted.name().isPresent() && change.differences().stream()
                     .anyMatch(setting -> InheritedSettings.reaches(wanted, fold.state(), change.entity(), setting.attribute()))) {

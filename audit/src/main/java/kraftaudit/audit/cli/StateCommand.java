@@ -24,7 +24,6 @@ import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.MigrationWords;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.StateFold;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +69,7 @@ final class StateCommand extends CaptureCommand {
             for (Branch main : cluster.main().stream().toList()) {
                 try (StateFold fold = capture.analysis(cluster).replay(main, wanted.wanted().needsPartitions())) {
                     KnownMoment moment = KnownMoment.of(cluster, at);
-                    fold.advance(moment.highWatermark(), Change.Listener.NONE);
+                    capture.analysis(cluster).skip(fold, moment.highWatermark());
                     write(capture.analysis(cluster), fold, moment, out, rows);
                 }
             }

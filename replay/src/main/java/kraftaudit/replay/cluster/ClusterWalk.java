@@ -24,13 +24,9 @@ import kraftaudit.replay.state.Unreplayable;
 
 /** Walks once along a branch, to its own end. */
 public final class ClusterWalk {
-    /** Progress is reported every this many offsets. */
-    private static final long STRIDE = 1 << 16;
-
     private final StateFold fold;
     private final HeldOffsets held;
     private final List<Observer> observers;
-    private final LongConsumer progress;
     private final CheckpointCheck check;
     private final List<Change> changes = new ArrayList<>();
     private final List<PartitionChange> partitions = new ArrayList<>();
@@ -38,7 +34,6 @@ public final class ClusterWalk {
     private final List<Coverage.Hole> holes = new ArrayList<>();
     private Origin first;
     private Origin last;
-    private long reported;
     /** From where no checkpoint shows the state; -1 if one does, or none is needed. */
     private long blindFrom;
     private long firstNotUnderstood;
@@ -59,35 +54,44 @@ public final class ClusterWalk {
         }
     }
 
-    private ClusterWalk(StateFold fold, HeldOffsets held, List<Observer> observers, LongConsumer progress) {
+    private ClusterWalk(StateFold fold, HeldOffsets held, List<Observer> observers) {
         this.fold = fold;
         this.held = held;
         this.observers = observers;
-        this.progress = progress;
         this.check = new CheckpointCheck(fold);
         this.blindFrom = fold.isComplete() ? -1 : fold.position();
     }
 
     /**
      * @param compared which checkpoints to compare with the log
-     * @param progress gets the offset that was reached, now and then
      * @throws IOException when a file cannot be read any more
      */
     public static Result along(CaptureHistory history, Branch branch, StateFold fold, List<Observer> observers,
-        Predicate<CheckpointFacts> compared, LongConsumer progress) throws IOException {
-        ClusterWalk walk = new ClusterWalk(fold, branch.held(), observers, progress);
+        Predicate<CheckpointFacts> compared) throws IOException {
+        ClusterWalk walk = new ClusterWalk(fold, branch.held(), observers);
         Change.Listener listener = walk.new Collector();
         List<CheckpointCheck.Result> results = new ArrayList<>();
         for (CheckpointFacts checkpoint : fold.checkpoints()) {
             if (compared.test(checkpoint)) {
                 fold.advance(checkpoint.id().endOffset(), listener);
                 walk.check.compare(checkpoint).ifPresent(results::add);
-                progress.accept(fold.position());
             }
         }
         fold.advance(Long.MAX_VALUE, listener);
         listener.decided();
         return new Result(fold.state(), fold.last(), walk.coverage(LogPieces.of(history, branch)), results, fold.unreplayable());
+    }
+
+    /**
+     * @param progress gets about the offset that was reached, now and then
+     * @deprecated use {@link StateFold#reportTo}
+     */
+    @Deprecated
+    public static Result along(CaptureHistory history, Branch branch, StateFold fold, List<Observer> observers,
+        Predicate<CheckpointFacts> compared, LongConsumer progress) throws IOException {
+        long start = branch.held().startOffset();
+        fold.reportTo(percent -> progress.accept(start + (long) ((branch.held().endOffset() - start) / 100.0 * percent)));
+        return along(history, branch, fold, observers, compared);
     }
 
     private Coverage coverage(List<LogPieces.Piece> log) {
@@ -162,10 +166,6 @@ public final class ClusterWalk {
             changes.clear();
             partitions.clear();
             first = null;
-            if (last.offset() - reported >= STRIDE) {
-                reported = last.offset();
-                progress.accept(reported);
-            }
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
@@ -14,6 +15,8 @@ import kraftaudit.replay.copy.CheckpointFacts;
 final class EditReader {
     /** The controller splits a larger decision into batches of this many records. */
     static final int SPLIT = 10_000;
+    /** Progress is reported every this many offsets. */
+    private static final long STRIDE = 1 << 14;
 
     private final Schemas schemas;
     private final RecordTypes types;
@@ -54,9 +57,15 @@ final class EditReader {
         thorough = true;
     }
 
-    void log(Batches in, Uncounted uncounted, Edit.Sink sink) throws IOException {
+    /** @param reached gets the offset that was reached, now and then */
+    void log(Batches in, Uncounted uncounted, Edit.Sink sink, LongConsumer reached) throws IOException {
         Source source = new Source(in, null);
+        long reported = 0;
         while (in.nextBatch()) {
+            if (in.baseOffset() - reported >= STRIDE) {
+                reported = in.baseOffset();
+                reached.accept(reported);
+            }
             while (in.nextRecord()) {
                 if (in.isControl() || !uncounted.has(in.offset())) {
                     record(in, source, sink);

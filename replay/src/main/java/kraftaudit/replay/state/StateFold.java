@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
@@ -43,6 +44,10 @@ public final class StateFold implements AutoCloseable {
     /** The checkpoint that the state could not be filled in from. */
     private CheckpointFacts unfit;
     private int nextPiece;
+    private IntConsumer progress = percent -> { };
+    private int percent = -1;
+    /** How many offsets are read a second time, to fill in the state before a checkpoint. */
+    private long readTwice;
     /** The file that was read last, and the piece of the log that was read in it. */
     private Batches open;
     private LogPieces.Piece openFor;
@@ -117,6 +122,21 @@ public final class StateFold implements AutoCloseable {
         return held.epochAt(checkpoint.id().endOffset() - 1).equals(OptionalInt.of(checkpoint.id().epoch()));
     }
 
+    /** From now on, tells how much of the branch is done: a percentage below 100, whenever it has grown. */
+    public void reportTo(IntConsumer listener) {
+        progress = listener;
+    }
+
+    /** @param again how many of the offsets that are read twice were read the first time */
+    private void report(long offset, long again) {
+        long start = held.startOffset();
+        int now = (int) Math.min(99, 100 * (offset - start + (double) again) / (held.endOffset() - start + (double) readTwice));
+        if (now > percent) {
+            percent = now;
+            progress.accept(now);
+        }
+    }
+
     /** Decodes every record. The result must be the same. */
     void readThoroughly() {
         reader.readThoroughly();
@@ -160,7 +180,8 @@ public final class StateFold implements AutoCloseable {
     private void records(long to, Change.Listener listener) throws IOException {
         LogPieces.Piece piece = pieces.get(nextPiece);
         long end = Math.min(to, piece.to());
-        reader.log(opened(piece, position, end), uncounted, new StateEditor(state, listener, this::cannotReplay));
+        reader.log(opened(piece, position, end), uncounted, new StateEditor(state, listener, this::cannotReplay),
+            offset -> report(offset, readTwice));
         position = end;
         begun = true;
         nextPiece += end == piece.to() ? 1 : 0;
@@ -232,9 +253,11 @@ public final class StateFold implements AutoCloseable {
         Origin origin = new Origin(position - 1, first.epoch(), first.firstBatch().timestamp(), true);
         Backfill filling = new Backfill(reader.checkpoint(checkpoint, origin), state, origin);
         long end = checkpoint.id().endOffset();
+        readTwice += end - position;
         for (int i = nextPiece; i < pieces.size() && pieces.get(i).from() < end; i++) {
             LogPieces.Piece piece = pieces.get(i);
-            reader.log(opened(piece, piece.from(), Math.min(end, piece.to())), uncounted, filling);
+            reader.log(opened(piece, piece.from(), Math.min(end, piece.to())), uncounted, filling,
+                offset -> report(position, readTwice - (end - offset)));
         }
         Optional<ClusterState> start = filling.start();
         if (start.isPresent()) {
