@@ -108,7 +108,7 @@ public final class Commands {
         }
     }
 
-    /** Production weeks beside the hash of all their files, and the busy log of a real node beside Kafka's tool. */
+    /** Production weeks beside the hash of all their files, and the logs of real nodes beside Kafka's tool. */
     private void week() throws IOException, InterruptedException {
         for (String size : List.of("usual", "large")) {
             Path week = captures.week(size);
@@ -117,11 +117,15 @@ public final class Commands {
             group.put("sha256sum", List.of("find", week.toString(), "-type", "f", "-exec", "sha256sum", "{}", "+"));
             print(group, "sha256sum");
         }
-        Path repeated = captures.repeated(captures.folder().resolve("combined-256"),
-            Path.of("samples/snapshots/node1/__cluster_metadata-0/00000000000000000000.log"), 256, type ->
-            true);
+        // The first is what the scenario combined-node of the harness wrote.
+        repeated("light", Path.of("audit/src/test/resources/kraftaudit/bench/combined-node/00000000000000000000.log"));
+        repeated("busy", Path.of("samples/snapshots/node1/__cluster_metadata-0/00000000000000000000.log"));
+    }
+
+    private void repeated(String use, Path segment) throws IOException, InterruptedException {
+        Path repeated = captures.repeated(captures.folder().resolve("repeated-" + use + "-256"), segment, 256, type -> true);
         Map<String, List<String>> group = new LinkedHashMap<>();
-        group.put("kraft-audit audit, 256 MiB that repeat a combined node", ours(repeated));
+        group.put("kraft-audit audit, 256 MiB that repeat a real log, " + use, ours(repeated));
         group.put("kafka-dump-log --cluster-metadata-decoder", dumpLog(repeated, "--cluster-metadata-decoder"));
         print(group, "kafka-dump-log --cluster-metadata-decoder");
     }

@@ -253,11 +253,12 @@ class LauncherTest {
         write(folder.resolve("small.zip"), "x");
         assertFalse(run(project, Map.of(), "./kraft-audit", "audit", folder + "/small.zip").out().contains(oneCompiler));
         String fewMethods = "[-XX:Tier3InvocationThreshold=400]";
-        for (long kilobytes : new long[] {32_767, 32_768, 524_287, 524_288, 2_097_151, 2_097_152}) {
+        for (long kilobytes : new long[] {32_767, 32_768, 524_287, 524_288, 819_199, 819_200}) {
             Files.delete(tools.resolve("du"));
             script(tools.resolve("du"), "#!/bin/sh\nprintf '7\\tlogs\\n" + kilobytes + "\\ttotal\\n'\n");
             String out = run(project, Map.of(), "./kraft-audit", "audit", "--stopped", small.toString()).out();
-            assertEquals(kilobytes < 2 << 20, out.contains(oneCompiler), out);
+            assertEquals(kilobytes < 800 << 10, out.contains(oneCompiler), out);
+            assertEquals(kilobytes >= 32 << 10 && kilobytes < 800 << 10, out.contains("[-Xmn32m]"), out);
             assertEquals(kilobytes < 512 << 10,
                 run(project, Map.of(), "./kraft-audit", "dump", small.toString()).out().contains(oneCompiler));
             assertEquals(kilobytes < 32 << 10, out.contains(fewMethods), out);

@@ -86,7 +86,7 @@ public final class CheckpointCheck implements Change.Listener {
     private static boolean isCopy(CheckpointFacts one, CheckpointFacts other) {
         Scan first = one.scan().orElseThrow();
         Scan second = other.scan().orElseThrow();
-        return one.id().equals(other.id()) && first.length() == second.length()
+        return one.id().compareTo(other.id()) == 0 && first.length() == second.length()
             && first.fingerprints().equals(second.fingerprints());
     }
 
