@@ -153,6 +153,15 @@ class LauncherTest {
         assertTrue(after.contains("[-XX:SharedArchiveFile=") && !after.contains(before.toString()), after);
     }
 
+    @Test
+    void aJarThatWasWrittenAgainGetsANewArchive() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Files.setLastModifiedTime(Files.writeString(archive(), "of the old jar"), FileTime.from(Instant.now().minusSeconds(60)));
+        run(project, Map.of(), "./kraft-audit");
+        assertEquals("made", Files.readString(archive()));
+        assertEquals(1, builds());
+    }
+
     /** The one archive in the build's folder; its name tells the Java and the place that it is for. */
     private Path archive() throws IOException {
         try (Stream<Path> files = Files.list(project.toRealPath().resolve("audit/target"))) {
