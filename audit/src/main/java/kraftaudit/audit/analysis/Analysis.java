@@ -2,16 +2,9 @@ package kraftaudit.audit.analysis;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -20,7 +13,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.replicas.CapturedNodes;
 import kraftaudit.audit.replicas.Elections;
 import kraftaudit.audit.replicas.Replicas;
-import kraftaudit.audit.upgrades.Import;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.batch.Sorted;
@@ -32,19 +24,11 @@ import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogClock;
 import kraftaudit.replay.access.AclHistory;
-import kraftaudit.replay.cluster.ClusterWalk;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Journal;
-import kraftaudit.replay.cluster.Observer;
-import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
-import kraftaudit.replay.health.HealthObserver;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.health.Incidents;
-import kraftaudit.replay.health.QuorumHealth;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
@@ -65,12 +49,6 @@ public final class Analysis {
     private final Elections elections = new Elections();
     private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
     private Walked walked;
-
-    private record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
-        List<Incident> incidents,
-        List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable, Optional<IOException> failure,
-        AclHistory acls) {
-    }
 
     private Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes,
         Optional<Release> upgrade, List<Analysis> all) {
@@ -265,72 +243,12 @@ public final class Analysis {
     private synchronized Walked walked() {
         if (walked == null) {
             try {
-                walked = cluster.main().isEmpty() ? nothing(Coverage.Reason.NO_LOG, Optional.empty())
-                    : walk(cluster.main().get());
-            } catch (IOException gone) {
-                walked = nothing(Coverage.Reason.UNREADABLE, Optional.of(gone));
+                walked = Walked.of(this, elections, progress);
             } finally {
                 progress.accept(100);
             }
         }
         return walked;
-    }
-
-    private static Walked nothing(Coverage.Reason why, Optional<IOException> failure) {
-        return new Walked(Optional.empty(), new Origin(-1, -1, -1, false), Coverage.none(why), Health.NONE, new Journal(0),
-            List.of(), List.of(), Map.of(), failure, new AclHistory(OptionalLong.empty()));
-    }
-
-    private Walked walk(Branch main) throws IOException {
-        Map<Integer, ServerSettings> settings = settings();
-        HealthObserver observer = new HealthObserver(broker -> settings.containsKey(broker) ? settings.get(broker).minIsr()
-            : OptionalInt.empty());
-        Journal journal = new Journal(0);
-        List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
-        AclHistory acls = new AclHistory(main.held().epochAt(0).isEmpty() ? OptionalLong.empty()
-            : OptionalLong.of(new LogClock(cluster, main).timeAt(0)));
-        ClusterWalk.Result result = walk(main, nodes().stream().anyMatch(NodeCopy::hasFolders)
-            ? List.of(observer, journal, acls, elections) : List.of(observer, journal, acls), checkpoints);
-        Health health = observer.finish(result.end());
-        List<Coverage.Hole> holes = new ArrayList<>(health.holes());
-        Migration.of(result.end(), nodes()).filter(Migration::isBeforeImport)
-            .ifPresent(migration -> holes.add(new Coverage.Hole(Coverage.Reason.IN_ZOOKEEPER, 0, Long.MAX_VALUE, 0)));
-        // Nobody changed what was imported.
-        List<Change> made = Import.of(cluster).map(imported -> journal.changes().stream()
-            .filter(change -> !imported.has(change.at())).toList()).orElse(journal.changes());
-        Map<Branch, List<Unreplayable>> unreplayable = new HashMap<>(Map.of(main, result.unreplayable()));
-        Map<Branch, Journal> forks = new LinkedHashMap<>();
-        for (Branch other : cluster.branches().subList(1, cluster.branches().size())) {
-            long fork = other.forkOffset().orElseThrow();
-            Journal own = new Journal(fork);
-            unreplayable.put(other, walk(other, List.of(own), checkpoints).unreplayable());
-            if (!other.held().isEmpty() && !other.apart()) {
-                forks.put(other, own);
-            }
-            if (other.provenHeldEnd() > fork) {
-                holes.add(new Coverage.Hole(Coverage.Reason.OTHER_QUORUM, fork, other.held().endOffset(),
-                    other.held().endOffset() - fork));
-            }
-        }
-        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks);
-        return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
-            Incidents.of(cluster, health, quorum, made, result.last()), List.copyOf(checkpoints), unreplayable,
-            Optional.empty(), acls);
-    }
-
-    /** @param checkpoints those that were compared on other branches; it gets those of this one */
-    private ClusterWalk.Result walk(Branch branch, List<Observer> observers, List<CheckpointCheck.Result> checkpoints)
-        throws IOException {
-        Set<CheckpointFacts> compared = Collections.newSetFromMap(new IdentityHashMap<>());
-        checkpoints.forEach(result -> compared.add(result.withLog().checkpoint()));
-        progress.accept(0);
-        try (StateFold fold = replay(branch, true)) {
-            fold.reportTo(progress);
-            ClusterWalk.Result result = ClusterWalk.along(cluster, branch, fold, observers, checkpoint ->
-                !compared.contains(checkpoint));
-            checkpoints.addAll(result.checkpoints());
-            return result;
-        }
     }
 
     /** The same history and profile give the same answers. */

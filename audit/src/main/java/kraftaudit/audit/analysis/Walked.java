@@ -1,0 +1,115 @@
+package kraftaudit.audit.analysis;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import kraftaudit.audit.replicas.Elections;
+import kraftaudit.audit.upgrades.Import;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
+import kraftaudit.replay.access.AclHistory;
+import kraftaudit.replay.cluster.ClusterWalk;
+import kraftaudit.replay.cluster.Coverage;
+import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.cluster.Observer;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Health;
+import kraftaudit.replay.health.HealthObserver;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Incidents;
+import kraftaudit.replay.health.QuorumHealth;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.CheckpointCheck;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.StateFold;
+import kraftaudit.replay.state.Unreplayable;
+
+/** What one walk along each branch of a cluster has found. {@link Analysis} explains the parts. */
+record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health health, Journal journal,
+    List<Incident> incidents, List<CheckpointCheck.Result> checkpoints, Map<Branch, List<Unreplayable>> unreplayable,
+    Optional<IOException> failure, AclHistory acls) {
+    /** @param elections follows the walk if the capture has partition folders */
+    static Walked of(Analysis analysis, Elections elections, IntConsumer progress) {
+        Optional<Branch> main = analysis.cluster().main();
+        try {
+            return main.isEmpty() ? nothing(Coverage.Reason.NO_LOG, Optional.empty())
+                : walk(analysis, main.get(), elections, progress);
+        } catch (IOException gone) {
+            return nothing(Coverage.Reason.UNREADABLE, Optional.of(gone));
+        }
+    }
+
+    private static Walked nothing(Coverage.Reason why, Optional<IOException> failure) {
+        return new Walked(Optional.empty(), new Origin(-1, -1, -1, false), Coverage.none(why), Health.NONE, new Journal(0),
+            List.of(), List.of(), Map.of(), failure, new AclHistory(OptionalLong.empty()));
+    }
+
+    private static Walked walk(Analysis analysis, Branch main, Elections elections, IntConsumer progress) throws IOException {
+        CaptureHistory cluster = analysis.cluster();
+        Map<Integer, ServerSettings> settings = analysis.settings();
+        HealthObserver observer = new HealthObserver(broker -> settings.containsKey(broker) ? settings.get(broker).minIsr()
+            : OptionalInt.empty());
+        Journal journal = new Journal(0);
+        List<CheckpointCheck.Result> checkpoints = new ArrayList<>();
+        AclHistory acls = new AclHistory(main.held().epochAt(0).isEmpty() ? OptionalLong.empty()
+            : OptionalLong.of(new LogClock(cluster, main).timeAt(0)));
+        ClusterWalk.Result result = walk(analysis, main, analysis.nodes().stream().anyMatch(NodeCopy::hasFolders)
+            ? List.of(observer, journal, acls, elections) : List.of(observer, journal, acls), checkpoints, progress);
+        Health health = observer.finish(result.end());
+        List<Coverage.Hole> holes = new ArrayList<>(health.holes());
+        Migration.of(result.end(), analysis.nodes()).filter(Migration::isBeforeImport)
+            .ifPresent(migration -> holes.add(new Coverage.Hole(Coverage.Reason.IN_ZOOKEEPER, 0, Long.MAX_VALUE, 0)));
+        // Nobody changed what was imported.
+        List<Change> made = Import.of(cluster).map(imported -> journal.changes().stream()
+            .filter(change -> !imported.has(change.at())).toList()).orElse(journal.changes());
+        Map<Branch, List<Unreplayable>> unreplayable = new HashMap<>(Map.of(main, result.unreplayable()));
+        Map<Branch, Journal> forks = new LinkedHashMap<>();
+        for (Branch other : cluster.branches().subList(1, cluster.branches().size())) {
+            long fork = other.forkOffset().orElseThrow();
+            Journal own = new Journal(fork);
+            unreplayable.put(other, walk(analysis, other, List.of(own), checkpoints, progress).unreplayable());
+            if (!other.held().isEmpty() && !other.apart()) {
+                forks.put(other, own);
+            }
+            if (other.provenHeldEnd() > fork) {
+                holes.add(new Coverage.Hole(Coverage.Reason.OTHER_QUORUM, fork, other.held().endOffset(),
+                    other.held().endOffset() - fork));
+            }
+        }
+        List<Episode> quorum = QuorumHealth.of(cluster, health, journal.changes(), forks);
+        return new Walked(Optional.of(result.end()), result.last(), result.coverage().with(holes), health, journal,
+            Incidents.of(cluster, health, quorum, made, result.last()), List.copyOf(checkpoints), unreplayable,
+            Optional.empty(), acls);
+    }
+
+    /** @param checkpoints those that were compared on other branches; it gets those of this one */
+    private static ClusterWalk.Result walk(Analysis analysis, Branch branch, List<Observer> observers,
+        List<CheckpointCheck.Result> checkpoints, IntConsumer progress) throws IOException {
+        Set<CheckpointFacts> compared = Collections.newSetFromMap(new IdentityHashMap<>());
+        checkpoints.forEach(result -> compared.add(result.withLog().checkpoint()));
+        progress.accept(0);
+        try (StateFold fold = analysis.replay(branch, true)) {
+            fold.reportTo(progress);
+            ClusterWalk.Result result = ClusterWalk.along(analysis.cluster(), branch, fold, observers, checkpoint ->
+                !compared.contains(checkpoint));
+            checkpoints.addAll(result.checkpoints());
+            return result;
+        }
+    }
+}
