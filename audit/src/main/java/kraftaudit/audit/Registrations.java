@@ -35,7 +35,8 @@ public record Registrations(List<Registration> all, List<Registration> current, 
      * @param at         its record
      * @param logged     whether the record is in the log; otherwise it is in the checkpoint that ends after {@code from}
      * @param from       log offset from which it counts
-     * @param to         offset of the record that replaces or removes it, or {@link #OPEN}
+     * @param to         offset of the record that replaces or removes it, or of the first missing one that may have;
+     *                   {@link #OPEN} if there is none
      */
     public record Registration(boolean controller, int node, String copy, RecordAt at, boolean logged, long from, long to,
         List<Endpoint> endpoints, Map<String, VersionRange> features) {

@@ -170,9 +170,11 @@ public final class Registry {
             registration.logged() ? registration.from() : position));
     }
 
+    /** If records are missing since it was last seen, the first of them may have ended it. */
     private void end(Node node, long offset) {
         if (node != null) {
-            all.set(node.index(), all.get(node.index()).until(offset));
+            all.set(node.index(), all.get(node.index()).until(Math.min(offset, Math.max(node.seenAt(),
+                heldUntil(node.seenAt())))));
         }
     }
 

@@ -214,11 +214,11 @@ public final class Analysis {
     /** Moves a {@link #replay} on to a high watermark, and reports the progress of that. */
     public void skip(StateFold replay, long highWatermark) throws IOException {
         progress.accept(0);
-        replay.reportTo(progress);
+        replay.reportTo(progress, highWatermark);
         try {
             replay.advance(highWatermark, Change.Listener.NONE);
         } finally {
-            replay.reportTo(percent -> { });
+            replay.reportTo(percent -> { }, Long.MAX_VALUE);
             progress.accept(100);
         }
     }

@@ -105,7 +105,7 @@ record Walked(Optional<ClusterState> end, Origin last, Coverage coverage, Health
         checkpoints.forEach(result -> compared.add(result.withLog().checkpoint()));
         progress.accept(0);
         try (StateFold fold = analysis.replay(branch, true)) {
-            fold.reportTo(progress);
+            fold.reportTo(progress, Long.MAX_VALUE);
             ClusterWalk.Result result = ClusterWalk.along(analysis.cluster(), branch, fold, observers, checkpoint ->
                 !compared.contains(checkpoint));
             checkpoints.addAll(result.checkpoints());

@@ -65,8 +65,9 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             .limit(NAMED)
             .forEach(copy -> reasons.add(copy + " has a bad checkpoint"));
         if (best.lacksUnproven() > 0) {
-            reasons.add("other copies hold " + English.count(best.lacksUnproven(), "undecided record") + " that " + best.copy()
-                + " lacks");
+            String records = English.count(best.lacksUnproven(), "undecided record");
+            reasons.add(best.brokenAt().isPresent() ? "its log has a break, and a start from it loses " + records
+                : "other copies hold " + records + " that " + best.copy() + " lacks");
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
             reasons.add((recovery.missing().size() == 1 ? "voter " : "voters ")

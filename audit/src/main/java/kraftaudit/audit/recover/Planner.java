@@ -33,7 +33,6 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Transaction;
 import kraftaudit.replay.state.CheckpointCheck;
-import kraftaudit.replay.state.CheckpointComparison;
 
 /** Makes the plan for bringing back a quorum. Reads; never writes. */
 public final class Planner {
@@ -49,7 +48,7 @@ public final class Planner {
     private final CaptureHistory cluster;
     private final Request request;
     private final Recovery recovery;
-    private final List<CheckpointComparison> checkpoints;
+    private final List<CheckpointCheck.Result> checkpoints;
     private final CopyHistory copy;
     private final Recovery.Ranked ranked;
 
@@ -57,7 +56,7 @@ public final class Planner {
         this.whole = whole;
         this.cluster = cluster;
         this.request = request;
-        this.checkpoints = whole.analysis(cluster).orThrow().checkpoints().stream().map(CheckpointCheck.Result::withLog).toList();
+        this.checkpoints = whole.analysis(cluster).orThrow().checkpoints();
         // The same ranking as in an audit, where C11 says which checkpoints are wrong.
         this.recovery = Recovering.recovery(cluster, Rules.checkCheckpoints(whole).stream()
             .flatMap(report -> report.wrongCheckpoints().stream()).collect(Collectors.toSet()));
@@ -129,8 +128,8 @@ public final class Planner {
         boolean dynamic = wasDynamic || request.dynamic();
         Source source = new Source(copy.id().name(), request.from().isPresent(), kept.lastEpoch(), end, ranked.brokenAt(),
             openFrom(end), kept.timestamp(), kept.files(),
-            CheckpointWords.ofNewest(checkpoints.stream().filter(one -> one.checkpoint().id().endOffset() <= end).toList(),
-                copy.id().name()));
+            CheckpointWords.ofNewestResult(checkpoints.stream()
+                .filter(one -> one.withLog().checkpoint().id().endOffset() <= end).toList(), copy.id().name()));
         Addition addition = addition(dynamic, dynamic && !wasDynamic, kept, SeenLimits.of(copies));
         List<NewVoter> voters = new NewVoters(copies, known, dynamic, request.newIds()).of(request.voters());
         return new RecoveryPlan(clusterId(), dynamic, source, addition,

@@ -23,7 +23,6 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.state.CheckpointCheck;
-import kraftaudit.replay.state.CheckpointComparison;
 
 /** C11: compares every checkpoint with the log or, if the log is not enough, with the same checkpoint of other copies. */
 final class CheckpointStates {
@@ -31,51 +30,81 @@ final class CheckpointStates {
     }
 
     static void check(ClusterInput input, Verdict verdict) {
-        List<CheckpointComparison> comparisons = withLog(input, verdict);
-        verdict.examined(comparisons.size());
-        Map<String, List<CheckpointComparison>> wrong = new LinkedHashMap<>();
+        List<CheckpointCheck.Result> results = withLog(input, verdict);
+        verdict.examined(results.size());
+        Map<String, CheckpointCheck.Result> wrong = new LinkedHashMap<>();
+        Map<String, CheckpointCheck.Result> newest = new LinkedHashMap<>();
         Set<CheckpointFacts> decided = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (CheckpointComparison comparison : comparisons) {
-            if (!comparison.isEqual()) {
-                wrong.computeIfAbsent(comparison.checkpoint().copy(), copy -> new ArrayList<>()).add(comparison);
+        for (CheckpointCheck.Result result : results) {
+            CheckpointFacts checkpoint = result.withLog().checkpoint();
+            if (!result.withLog().isEqual()) {
+                // The newest counts, but a harmless difference hides no other.
+                wrong.merge(checkpoint.copy(), result, (old, now) ->
+                    CheckpointWords.isWrong(now.withLog()) || !CheckpointWords.isWrong(old.withLog()) ? now : old);
             }
-            decided.add(comparison.checkpoint());
+            newest.put(checkpoint.copy(), result);
+            decided.add(checkpoint);
         }
         Set<String> disputed = withBase(input, verdict, wrong.keySet());
-        Optional<CheckpointFacts> right = comparisons.stream().map(CheckpointComparison::checkpoint)
+        Optional<CheckpointFacts> right = newest.values().stream().filter(result -> result.withBase().isEqual())
+            .map(result -> result.withLog().checkpoint())
             .filter(checkpoint -> !wrong.containsKey(checkpoint.copy()) && !disputed.contains(checkpoint.copy()))
             .max(Comparator.comparing(CheckpointFacts::id));
-        wrong.forEach((copy, of) -> report(verdict, copy, of, right));
+        wrong.forEach((copy, result) -> report(verdict, result, newest.get(copy) == result,
+            isCertain(result, newest.get(copy) == result, results), right));
         withEachOther(input, verdict, decided);
         verdict.otherwise("no log leads up to a checkpoint, and no two copies have one with the same end offset and epoch");
     }
 
     // ---- with the log ----
 
-    private static List<CheckpointComparison> withLog(ClusterInput input, Verdict verdict) {
+    private static List<CheckpointCheck.Result> withLog(ClusterInput input, Verdict verdict) {
         try {
-            return input.analysis().orThrow().checkpoints().stream().map(CheckpointCheck.Result::withLog).toList();
+            return input.analysis().orThrow().checkpoints();
         } catch (IOException unreadable) {
             verdict.undecided("whether checkpoints hold the state that the log gives, as a file could not be read again");
             return List.of();
         }
     }
 
+    /**
+     * Whether this checkpoint is the wrong one, and not the earlier one that it differs from. A record or another copy has to
+     * show that. A later checkpoint of another copy shows it only while the difference lasts, since a record may end it.
+     */
+    private static boolean isCertain(CheckpointCheck.Result wrong, boolean isNewest, List<CheckpointCheck.Result> all) {
+        CheckpointFacts checkpoint = wrong.withLog().checkpoint();
+        return wrong.earlier().isEmpty() || !wrong.base().orElseThrow().copy().equals(checkpoint.copy())
+            || all.stream().filter(other -> other.withLog().isEqual() && other.withBase().isEqual()
+                && other.base().orElse(null) == wrong.base().get()).map(other -> other.withLog().checkpoint())
+            .anyMatch(other -> !other.copy().equals(checkpoint.copy())
+                && (isNewest || other.id().endOffset() <= checkpoint.id().endOffset()));
+    }
+
     /** One finding per node. A node keeps writing what it has in memory, and its newest checkpoint shows what that is now. */
-    private static void report(Verdict verdict, String copy, List<CheckpointComparison> wrong, Optional<CheckpointFacts> right) {
-        CheckpointComparison newest = wrong.get(wrong.size() - 1);
-        CheckpointFacts checkpoint = newest.checkpoint();
+    private static void report(Verdict verdict, CheckpointCheck.Result wrong, boolean isNewest, boolean certain,
+        Optional<CheckpointFacts> right) {
+        CheckpointFacts checkpoint = wrong.withLog().checkpoint();
+        String copy = checkpoint.copy();
         long last = checkpoint.id().endOffset() - 1;
-        boolean dropped = CheckpointWords.isLackOfSettings(newest);
-        String advice = dropped ? "Kafka 4.4 and later leave out settings that their release does not know"
-            : "the log is right, and " + copy + " still had this wrong state when it wrote its last checkpoint, so a restart "
-            + "does not help";
+        boolean dropped = CheckpointWords.isLackOfSettings(wrong.withLog());
         // The first screen stops at the semicolon, and its advice needs the name of this file.
-        String instead = dropped ? "" : ": stop it, move its checkpoints aside and copy in " + right
-            .map(facts -> facts.id() + ".checkpoint of " + facts.copy()).orElse("those of a node that has the right state");
+        String rest;
+        if (dropped) {
+            rest = "; Kafka 4.4 and later leave out settings that their release does not know";
+        } else if (!certain) {
+            rest = ", so one of its checkpoints is wrong; no record explains the difference, and no other copy confirms its "
+                + "earlier checkpoint " + wrong.earlier().orElseThrow().id();
+        } else if (!isNewest) {
+            rest = ", but only up to checkpoint " + checkpoint.id() + "; its later ones do not have that fault";
+        } else {
+            rest = ": stop it, move its checkpoints aside and copy in " + right
+                .map(facts -> facts.id() + ".checkpoint of " + facts.copy()).orElse("those of a node that has the right state")
+                + "; " + (wrong.earlier().isPresent() ? "another copy confirms its earlier state" : "the log is right")
+                + ", and " + copy + " still had this wrong state when it wrote its last checkpoint, so a restart does not help";
+        }
         verdict.broken(dropped ? Severity.NOTE : Severity.VIOLATION,
             Where.file(copy, checkpoint.file()).atOffset(last).inEpoch(checkpoint.id().epoch()), copy,
-            "the state that the log gives at offset " + last, CheckpointWords.of(newest) + instead + "; " + advice);
+            "the state that the log gives at offset " + last, CheckpointWords.of(wrong) + rest);
     }
 
     // ---- with each other ----

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kraftaudit.audit.upgrades.TopicSettings;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
@@ -21,10 +22,27 @@ public final class CheckpointWords {
     private CheckpointWords() {
     }
 
-    /** What is wrong with the newest checkpoint of a copy. Settings that only another release knows do not count. */
+    /** @deprecated use {@link #ofNewestResult} */
+    @Deprecated
     public static Optional<String> ofNewest(List<CheckpointComparison> comparisons, String copy) {
         return comparisons.stream().filter(one -> one.checkpoint().copy().equals(copy)).reduce((first, last) -> last)
-            .filter(newest -> !newest.isEqual() && !isLackOfSettings(newest)).map(CheckpointWords::of);
+            .filter(CheckpointWords::isWrong).map(newest -> against("the log", "has lost ", newest));
+    }
+
+    /**
+     * What is wrong with the newest checkpoint of a copy, or else how it differs from another copy where no record shows which
+     * is right. Settings that only another release knows do not count.
+     */
+    public static Optional<String> ofNewestResult(List<CheckpointCheck.Result> results, String copy) {
+        return results.stream().filter(one -> one.withLog().checkpoint().copy().equals(copy)).reduce((first, last) -> last)
+            .flatMap(newest -> isWrong(newest.withLog()) ? Optional.of(of(newest))
+                : Optional.of(newest).filter(one -> isWrong(one.withBase())).map(one -> againstBase(one) + ", unlike "
+                + one.base().orElseThrow().copy() + "; no record shows which is right"));
+    }
+
+    /** Whether it differs in more than settings that only another release knows. */
+    static boolean isWrong(CheckpointComparison comparison) {
+        return !comparison.isEqual() && !isLackOfSettings(comparison);
     }
 
     /** Whether only settings are missing that another release does not know. Kafka 4.4 and later leave them out. */
@@ -36,12 +54,14 @@ public final class CheckpointWords {
         return change.entity().resource().filter(of -> of.type() != ConfigResource.BROKER
             && of.type() != ConfigResource.BROKER_LOGGER)
             .isPresent()
-            && change.differences().stream().noneMatch(difference -> difference.after().isGiven());
+            && change.differences().stream().noneMatch(difference -> difference.after().isGiven()
+            || TopicSettings.BY_BROKER_KEY.containsValue(difference.attribute()));
     }
 
     /** Such as {@code has lost users alice, bob}. */
-    static String of(CheckpointComparison comparison) {
-        return against("the log", "has lost ", comparison);
+    static String of(CheckpointCheck.Result result) {
+        return against(result.earlier().map(own -> "its checkpoint " + own.id()).orElse("the log"), "has lost ",
+            result.withLog());
     }
 
     /** How a checkpoint differs from the one of another copy that the state began with. */
@@ -59,7 +79,7 @@ public final class CheckpointWords {
     }
 
     private static void part(String verb, CheckpointComparison comparison, Action action, String end, List<String> parts) {
-        Map<Kind, List<Change>> byKind = comparison.differences().stream().filter(change -> change.action() == action)
+        Map<Kind, List<Change>> byKind = comparison.differences().stream().filter(change -> told(change) == action)
             .collect(Collectors.groupingBy(change -> change.entity().kind(), TreeMap::new, Collectors.toList()));
         if (!byKind.isEmpty()) {
             parts.add(verb + byKind.entrySet().stream().map(kind -> things(kind.getKey(), kind.getValue()))
@@ -67,15 +87,24 @@ public final class CheckpointWords {
         }
     }
 
+    /** Settings are lost one by one, also if the resource keeps others. */
+    private static Action told(Change change) {
+        return change.entity().kind() == Kind.CONFIG && change.differences().stream().noneMatch(one -> one.after().isGiven())
+            ? Action.DELETED : change.action();
+    }
+
     private static String things(Kind kind, List<Change> changes) {
+        boolean loose = kind == Kind.CONFIG || kind == Kind.CLUSTER;
         String names = changes.stream().limit(NAMED)
-            .map(change -> kind == Kind.CONFIG ? settings(change) : change.entity().name()).collect(Collectors.joining(", "))
+            .map(change -> loose ? settings(change) : change.entity().name()).collect(Collectors.joining(", "))
             + (changes.size() <= NAMED ? "" : " and " + (changes.size() - NAMED) + " more");
-        return kind == Kind.CONFIG ? names : kind + (changes.size() == 1 ? " " : "s ") + names;
+        return loose ? names : kind + (changes.size() == 1 ? " " : "s ") + names;
     }
 
     private static String settings(Change change) {
         return change.differences().stream().map(Difference::attribute).collect(Collectors.joining(" and ")) + " of "
-            + change.entity().name();
+            + (change.entity().kind() == Kind.CLUSTER ? "the cluster"
+            : change.entity().resource().equals(Optional.of(ConfigResource.ALL_BROKERS)) ? "all brokers"
+            : change.entity().name());
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import kraftaudit.audit.upgrades.TopicSettings;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.junit.jupiter.api.Test;
 
@@ -18,9 +19,9 @@ class InheritedSettingsTest {
         ServerTopicConfigSynonyms.ALL_TOPIC_CONFIG_SYNONYMS.forEach((topic, synonyms) -> synonyms.forEach(synonym ->
             kafka.put(synonym.name(), topic)));
         if (Boolean.getBoolean("golden.rewrite")) {
-            Files.write(Path.of("src/main/resources/kraftaudit/audit/changes/topic-synonyms.properties"),
+            Files.write(Path.of("src/main/resources/kraftaudit/audit/upgrades/topic-synonyms.properties"),
                 kafka.entrySet().stream().map(Object::toString).toList());
         }
-        assertEquals(kafka, InheritedSettings.TOPIC_KEYS);
+        assertEquals(kafka, TopicSettings.BY_BROKER_KEY);
     }
 }

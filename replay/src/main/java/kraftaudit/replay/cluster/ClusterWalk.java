@@ -90,7 +90,8 @@ public final class ClusterWalk {
     public static Result along(CaptureHistory history, Branch branch, StateFold fold, List<Observer> observers,
         Predicate<CheckpointFacts> compared, LongConsumer progress) throws IOException {
         long start = branch.held().startOffset();
-        fold.reportTo(percent -> progress.accept(start + (long) ((branch.held().endOffset() - start) / 100.0 * percent)));
+        fold.reportTo(percent -> progress.accept(start + (long) ((branch.held().endOffset() - start) / 100.0 * percent)),
+            Long.MAX_VALUE);
         return along(history, branch, fold, observers, compared);
     }
 

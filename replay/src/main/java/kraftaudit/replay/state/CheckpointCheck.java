@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.copy.CheckpointFacts;
 
@@ -26,9 +27,18 @@ public final class CheckpointCheck implements Change.Listener {
     private final StateFold fold;
     /** The attributes that the log has removed since the state was last taken from a checkpoint. */
     private final Map<Entity, Set<String>> removed = new HashMap<>();
+    /** By copy, its first checkpoint that was compared since then. */
+    private final Map<String, First> firsts = new HashMap<>();
     private long restoredAt = -1;
     private CheckpointFacts last;
     private List<Change> lastDifferences = List.of();
+
+    /** @param differing the attributes in which it differed from the state */
+    private record First(CheckpointFacts checkpoint, Map<Entity, Set<String>> differing) {
+        boolean agreed(Entity entity, String attribute) {
+            return !differing.getOrDefault(entity, Set.of()).contains(attribute);
+        }
+    }
 
     /**
      * One checkpoint against the state.
@@ -36,8 +46,15 @@ public final class CheckpointCheck implements Change.Listener {
      * @param withLog  the differences that this checkpoint is to blame for
      * @param withBase the differences in values that come from the checkpoint of another copy: either can be wrong
      * @param base     the checkpoint that values without a record come from
+     * @param earlier  present if no record decides any difference of {@code withLog}: the earlier checkpoint of the same copy
+     *                 that it differs from
      */
-    public record Result(CheckpointComparison withLog, CheckpointComparison withBase, Optional<CheckpointFacts> base) {
+    public record Result(CheckpointComparison withLog, CheckpointComparison withBase, Optional<CheckpointFacts> base,
+        Optional<CheckpointFacts> earlier) {
+        /** For differences that the log decides. */
+        public Result(CheckpointComparison withLog, CheckpointComparison withBase, Optional<CheckpointFacts> base) {
+            this(withLog, withBase, base, Optional.empty());
+        }
     }
 
     public CheckpointCheck(StateFold fold) {
@@ -63,6 +80,7 @@ public final class CheckpointCheck implements Change.Listener {
     public void restored(Origin checkpoint) {
         restoredAt = checkpoint.offset();
         removed.clear();
+        firsts.clear();
     }
 
     /** Empty if the fold is not at the checkpoint's end, or if no record leads up to it. */
@@ -78,8 +96,22 @@ public final class CheckpointCheck implements Change.Listener {
                 : StateDifferences.between(fold.state(), fold.read(checkpoint), StateFold.origin(checkpoint));
             last = checkpoint;
         }
-        boolean own = base == null || base.copy().equals(checkpoint.copy());
-        return Optional.of(new Result(part(checkpoint, own, true), part(checkpoint, own, false), fold.base()));
+        // A copy that had a value in one checkpoint must have it in the next, unless a record has changed it.
+        First first = base != null && base.copy().equals(checkpoint.copy()) ? new First(base, Map.of())
+            : firsts.get(checkpoint.copy());
+        BiPredicate<Entity, String> logged = (entity, attribute) -> base == null || isLogged(entity, attribute);
+        BiPredicate<Entity, String> blamed = logged.or((entity, attribute) -> first != null && first.agreed(entity, attribute));
+        CheckpointComparison withLog = part(checkpoint, blamed);
+        firsts.computeIfAbsent(checkpoint.copy(), copy -> new First(checkpoint, differing()));
+        return Optional.of(new Result(withLog, part(checkpoint, blamed.negate()), fold.base(),
+            withLog.isEqual() || !part(checkpoint, logged).isEqual() ? Optional.empty() : Optional.of(first.checkpoint())));
+    }
+
+    private Map<Entity, Set<String>> differing() {
+        Map<Entity, Set<String>> differing = new HashMap<>();
+        lastDifferences.forEach(change -> change.differences().forEach(difference ->
+            differing.computeIfAbsent(change.entity(), entity -> new HashSet<>()).add(difference.attribute())));
+        return differing;
     }
 
     /** Nodes that are new or far behind download checkpoints. */
@@ -90,13 +122,13 @@ public final class CheckpointCheck implements Change.Listener {
             && first.fingerprints().equals(second.fingerprints());
     }
 
-    private CheckpointComparison part(CheckpointFacts checkpoint, boolean own, boolean blamed) {
+    private CheckpointComparison part(CheckpointFacts checkpoint, BiPredicate<Entity, String> wanted) {
         List<Change> differences = new ArrayList<>();
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         int count = 0;
         for (Change change : lastDifferences) {
             List<Difference> left = change.differences().stream().filter(CheckpointCheck::counts)
-                .filter(difference -> (own || isLogged(change.entity(), difference.attribute())) == blamed).toList();
+                .filter(difference -> wanted.test(change.entity(), difference.attribute())).toList();
             if (change.entity().kind() != Kind.FEATURE && !left.isEmpty()) {
                 count++;
                 if (counts.merge(change.entity().kind(), 1, Integer::sum) <= KEPT) {

@@ -145,7 +145,8 @@ final class StateEditor implements Edit.Sink {
             return;
         }
         NamedEntity entity = state.find(edit.target());
-        if (entity == null) {
+        // If a checkpoint names a topic again, Kafka forgets the partitions that it has loaded.
+        if (entity == null || source.isCheckpoint() && entity.kind() == Kind.TOPIC && edit.effect() == RecordTypes.Effect.SETS) {
             entity = state.add(edit.target(), source.isCheckpoint() ? Values.NONE : before(edit, source));
         }
         if (edit.effect() == RecordTypes.Effect.REMOVES) {

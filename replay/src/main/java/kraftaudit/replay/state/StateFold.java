@@ -45,6 +45,7 @@ public final class StateFold implements AutoCloseable {
     private CheckpointFacts unfit;
     private int nextPiece;
     private IntConsumer progress = percent -> { };
+    private long goal = Long.MAX_VALUE;
     private int percent = -1;
     /** How many offsets are read a second time, to fill in the state before a checkpoint. */
     private long readTwice;
@@ -122,15 +123,16 @@ public final class StateFold implements AutoCloseable {
         return held.epochAt(checkpoint.id().endOffset() - 1).equals(OptionalInt.of(checkpoint.id().epoch()));
     }
 
-    /** From now on, tells how much of the branch is done: a percentage below 100, whenever it has grown. */
-    public void reportTo(IntConsumer listener) {
+    /** From now on, tells how much of the way to a high watermark is done: a percentage below 100, whenever it has grown. */
+    public void reportTo(IntConsumer listener, long highWatermark) {
+        goal = Math.max(held.startOffset(), Math.min(highWatermark, held.endOffset()));
         progress = listener;
     }
 
     /** @param again how many of the offsets that are read twice were read the first time */
     private void report(long offset, long again) {
         long start = held.startOffset();
-        int now = (int) Math.min(99, 100 * (offset - start + (double) again) / (held.endOffset() - start + (double) readTwice));
+        int now = (int) Math.min(99, 100 * (offset - start + (double) again) / (goal - start + 1.0 + readTwice));
         if (now > percent) {
             percent = now;
             progress.accept(now);
