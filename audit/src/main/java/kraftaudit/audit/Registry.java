@@ -110,8 +110,7 @@ public final class Registry {
     }
 
     private Optional<CheckpointFacts> checkpointFrom(long offset) {
-        int index = Sorted.first(checkpoints.size(), i -> checkpoints.get(i).id().endOffset() >= offset);
-        return index < checkpoints.size() ? Optional.of(checkpoints.get(index)) : Optional.empty();
+        return CheckpointFacts.firstFrom(checkpoints, offset);
     }
 
     private void doubt(long below) {

@@ -41,7 +41,7 @@ public record Strain(Assumption assumption, String copy, String why) {
         history.copies().forEach(copy -> logStart(copy).ifPresent(strains::add));
         if (isStatic(history)) {
             strains.add(new Strain(Assumption.NO_WIPED_VOTER, "", "the voters of a static quorum are known only by node id"));
-            // A claim that is not the user's is that of the quorum-state files.
+            // Unless the user names the voters, a claim comes from the quorum-state files.
             history.main().filter(main -> main.staticVoters().claim().isEmpty() || !history.options().staticVoters().isEmpty())
                 .ifPresent(main -> strains.add(new Strain(Assumption.STATIC_VOTERS, "",
                 "known only from " + main.staticVoters().source())));

@@ -50,8 +50,7 @@ final class CheckpointStates {
             .map(result -> result.withLog().checkpoint())
             .filter(checkpoint -> !wrong.containsKey(checkpoint.copy()) && !disputed.contains(checkpoint.copy()))
             .max(Comparator.comparing(CheckpointFacts::id));
-        wrong.forEach((copy, result) -> report(verdict, result, newest.get(copy) == result,
-            isCertain(result, newest.get(copy) == result, results), right));
+        wrong.forEach((copy, result) -> report(verdict, result, newest.get(copy) == result, results, right));
         withEachOther(input, verdict, decided);
         verdict.otherwise("no log leads up to a checkpoint, and no two copies have one with the same end offset and epoch");
     }
@@ -81,8 +80,8 @@ final class CheckpointStates {
     }
 
     /** One finding per node. A node keeps writing what it has in memory, and its newest checkpoint shows what that is now. */
-    private static void report(Verdict verdict, CheckpointCheck.Result wrong, boolean isNewest, boolean certain,
-        Optional<CheckpointFacts> right) {
+    private static void report(Verdict verdict, CheckpointCheck.Result wrong, boolean isNewest,
+        List<CheckpointCheck.Result> all, Optional<CheckpointFacts> right) {
         CheckpointFacts checkpoint = wrong.withLog().checkpoint();
         String copy = checkpoint.copy();
         long last = checkpoint.id().endOffset() - 1;
@@ -91,7 +90,7 @@ final class CheckpointStates {
         String rest;
         if (dropped) {
             rest = "; Kafka 4.4 and later leave out settings that their release does not know";
-        } else if (!certain) {
+        } else if (!isCertain(wrong, isNewest, all)) {
             rest = ", so one of its checkpoints is wrong; no record explains the difference, and no other copy confirms its "
                 + "earlier checkpoint " + wrong.earlier().orElseThrow().id();
         } else if (!isNewest) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.Auditing;
@@ -97,6 +98,16 @@ class LateLogTest {
             .checkpoint(110, 1, checkpoint(110, LEVEL, TOPIC, PARTITION, OF_PLUG_IN)).checkpoint(120, 1, checkpoint(120, SOUND))
             .checkpoint(130, 1, checkpoint(130, SOUND)).write(folder);
         c11("node1", Severity.VIOLATION, "one of its checkpoints is wrong");
+    }
+
+    @Test
+    void aRecoveryIsWarnedOfACheckpointThatNothingDecides() throws Exception {
+        write(1, SOUND);
+        write(2, NO_PARTITION);
+        c11("", Severity.VIOLATION, "one side is wrong");
+        AuditReport report = Auditing.audit(folder, Auditing.DEFAULT);
+        assertEquals(Optional.of("lacks partition orders-0, unlike node1; no record shows which is right"),
+            CheckpointWords.ofNewestResult(report.clusters().get(0).analysis().checkpoints(), "node2"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.capture.FileKind;
@@ -34,5 +35,11 @@ public record CheckpointFacts(String copy, CheckpointId id, CapturedFile file, O
     /** Whether Kafka could start from it: it is usable, and was not about to be deleted. */
     public boolean startable() {
         return usable && file.kind() != FileKind.CHECKPOINT_DELETED;
+    }
+
+    /** The first of these checkpoints, sorted by end offset, that ends at or after an offset. */
+    public static Optional<CheckpointFacts> firstFrom(List<CheckpointFacts> sorted, long offset) {
+        int index = Sorted.first(sorted.size(), i -> sorted.get(i).id().endOffset() >= offset);
+        return index < sorted.size() ? Optional.of(sorted.get(index)) : Optional.empty();
     }
 }

@@ -34,7 +34,7 @@ final class EditReader {
     private Agreement agreement;
     private boolean thorough;
 
-    /** @param checkpointLength of the longest checkpoint that may be compared, in bytes */
+    /** @param checkpointLength of the newest checkpoint, in bytes */
     EditReader(Schemas schemas, RecordTypes types, long checkpointLength) {
         this.schemas = schemas;
         this.types = types;

@@ -10,7 +10,12 @@ import kraftaudit.reader.identity.DirectoryId;
  * moves on with that state; the entity of a {@link Change} never changes.
  */
 public abstract sealed class Entity permits NamedEntity, PartitionEntity {
-    Entity() {
+    /** Asked for every record of a partition. */
+    private final int hash;
+
+    /** @param hash of its key and its partition, which {@link #equals} compares */
+    Entity(int hash) {
+        this.hash = hash;
     }
 
     /** What it is. */
@@ -124,13 +129,13 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
     /** Whether it is the same thing, perhaps in another state or with other values. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Entity that && kind() == that.kind() && partition() == that.partition()
+        return this == other || other instanceof Entity that && kind() == that.kind() && partition() == that.partition()
             && target().key().equals(that.target().key());
     }
 
     @Override
     public int hashCode() {
-        return 31 * target().key().hashCode() + partition();
+        return hash;
     }
 
     @Override

@@ -6,9 +6,8 @@ final class NamedEntity extends Entity {
 
     private final Target target;
     private final int serial;
-    /** Both are asked for every record of a topic's partitions. */
+    /** Asked for every record of a topic's partitions. */
     private final boolean named;
-    private final int hash;
     private Values values;
     /** The record that set each value. Replaced and never changed, so that frozen copies share it. */
     private Origin[] origins = NO_ORIGINS;
@@ -19,11 +18,11 @@ final class NamedEntity extends Entity {
 
     /** @param serial differs from that of all other entities of its state */
     NamedEntity(Target target, Values values, int serial) {
+        super(31 * target.key().hashCode() - 1);
         this.serial = serial;
         this.target = target;
         this.values = values;
         this.named = target.isNamed();
-        this.hash = super.hashCode();
     }
 
     @Override
@@ -39,16 +38,6 @@ final class NamedEntity extends Entity {
     @Override
     public boolean isNamed() {
         return named;
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return this == other || super.equals(other);
-    }
-
-    @Override
-    public int hashCode() {
-        return hash;
     }
 
     @Override

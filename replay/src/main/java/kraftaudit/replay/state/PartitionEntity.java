@@ -6,7 +6,6 @@ import java.util.Arrays;
 final class PartitionEntity extends Entity {
     private final NamedEntity topic;
     private final int number;
-    private final int hash;
     private PartitionState state;
     /** The record that set all values that no later one has changed. */
     private final Origin first;
@@ -19,11 +18,11 @@ final class PartitionEntity extends Entity {
     private Origin[] later;
 
     PartitionEntity(NamedEntity topic, int number, PartitionState state, Origin first) {
+        super(topic.hashCode() + 1 + number);
         this.topic = topic;
         this.number = number;
         this.state = state;
         this.first = first;
-        this.hash = topic.hashCode() + 1 + number;
     }
 
     @Override
@@ -74,16 +73,6 @@ final class PartitionEntity extends Entity {
     @Override
     Origin originAt(int index) {
         return originOfSlot(PartitionState.slot(attribute(index)));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return this == other || super.equals(other);
-    }
-
-    @Override
-    public int hashCode() {
-        return hash;
     }
 
     /** Also for a value that was removed. */

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Run;
-import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.Branch;
@@ -169,8 +168,7 @@ public final class StateFold implements AutoCloseable {
 
     /** The first checkpoint that ends at or after an offset. */
     private Optional<CheckpointFacts> checkpointFrom(long offset) {
-        int index = Sorted.first(checkpoints.size(), i -> checkpoints.get(i).id().endOffset() >= offset);
-        return index < checkpoints.size() ? Optional.of(checkpoints.get(index)) : Optional.empty();
+        return CheckpointFacts.firstFrom(checkpoints, offset);
     }
 
     private long endOfCheckpointAfter(long offset) {
