@@ -185,6 +185,11 @@ public final class Analysis {
         return nodes.notOwn();
     }
 
+    /** The settings files that were seen and not used, as a noun phrase for each reason. */
+    public List<String> unusedSettings() {
+        return nodes.unusedSettings();
+    }
+
     /** What the text logs of the cluster's nodes say. */
     public TextLogs textLogs() {
         return textLogs;

@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.logs.ChosenLogs;
@@ -13,9 +14,10 @@ import kraftaudit.audit.settings.Refusal;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopies;
 
 /** What {@code audit} says about a capture that has text logs or settings, but no formatted log directory. */
 final class WithoutDirectories {
@@ -31,10 +33,14 @@ final class WithoutDirectories {
             LogsText.write(page, ChosenLogs.of(capture.textLogs(), ChosenLogs.Filter.between(times.from(), times.until())),
                 details);
         }
-        List<CapturedFile> settings = files.stream().filter(file -> file.kind() == FileKind.SERVER_SETTINGS).toList();
-        settings.forEach(file -> settings(page, IdentityFiles.settings(file)));
-        if (settings.isEmpty()) {
+        List<FileReading<ServerSettings>> settings = NodeCopies.settingsAmong(files);
+        settings.forEach(file -> settings(page, file));
+        files.stream().filter(file -> file.kind() == FileKind.SYMBOLIC_LINK && FileNames.isSettings(file.ownName()))
+            .forEach(link -> page.line(0, 2, link.name() + " is a symbolic link, which is not followed."));
+        if (settings.isEmpty() && hasLogs) {
             page.line(0, 2, "Only text logs were found, so nothing else was audited. Add the nodes' log directories.");
+        } else if (settings.isEmpty()) {
+            page.line(0, 2, "Nothing was audited, because no log directory, text log or setting of Kafka was found.");
         } else {
             page.line(0, 2, "No formatted log directory was found, so nothing else was audited. Add the nodes' log directories. "
                 + "If one has no meta.properties on the node either, Kafka does not start: mount its disk or, for a new node, "
@@ -44,8 +50,11 @@ final class WithoutDirectories {
     }
 
     private static void settings(Page page, FileReading<ServerSettings> file) {
-        String name = file.file().name();
-        file.oddities().forEach(oddity -> page.line(0, 2, name + " has " + oddity.found() + "."));
+        String own = file.file().name();
+        String verb = file.notRead() ? " could not be read: " : " has ";
+        file.oddities().forEach(oddity -> page.line(0, 2, own + verb + oddity.found() + "."));
+        Optional<String> variables = file.value().flatMap(settings -> settings.overriddenIn().values().stream().findFirst());
+        String name = own + variables.map(other -> " and " + other).orElse("");
         file.value().map(settings -> Acceptance.of(settings, Releases.any().possible())).ifPresent(acceptance -> {
             if (!acceptance.refusals().isEmpty()) {
                 page.line(0, 2, "Kafka does not start with " + name + ":");

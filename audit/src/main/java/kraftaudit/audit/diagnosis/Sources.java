@@ -71,8 +71,7 @@ public final class Sources {
     }
 
     private Examined settings() {
-        List<String> limits = new ArrayList<>();
-        analysis.settingsOfOthers().forEach(name -> limits.add(name + ", which is probably not the file that the node uses"));
+        List<String> limits = new ArrayList<>(analysis.unusedSettings());
         ClusterSettings.of(analysis).doubts().forEach((what, ids) -> limits.add(what + " (" + Names.nodes("node", ids) + ")"));
         boolean allFiles = nodes.all().stream().map(analysis.settings()::get)
             .allMatch(settings -> settings != null && settings.form() != ServerSettings.Form.TEXT_LOG);

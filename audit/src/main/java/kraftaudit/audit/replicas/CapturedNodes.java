@@ -1,6 +1,7 @@
 package kraftaudit.audit.replicas;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -31,7 +32,9 @@ public final class CapturedNodes {
     private final List<CaptureHistory> clusters;
     private final List<CapturedFile> others;
     private final Function<CaptureHistory, TextLogs> textLogs;
+    private final Map<CaptureHistory, Map<Integer, ServerSettings>> printed = new IdentityHashMap<>();
     private NodeCopies found;
+    private List<String> unused;
 
     /** @param others the files outside the clusters' directories */
     public CapturedNodes(List<CaptureHistory> clusters, List<CapturedFile> others) {
@@ -75,7 +78,7 @@ public final class CapturedNodes {
             for (NodeCopy node : byPlace.nodes()) {
                 CaptureHistory cluster = clusterOf(node);
                 Optional<FileReading<ServerSettings>> own = node.settingsFile().filter(file -> !isOfAnother(file, node, cluster));
-                node.settingsFile().filter(file -> own.isEmpty()).ifPresent(file -> notOwn.add(file.file().name()));
+                node.settingsFile().filter(file -> own.isEmpty()).ifPresent(file -> notOwn.addAll(names(file)));
                 nodes.add(new NodeCopy(node.disks(), own, Optional.ofNullable(printed(cluster).get(node.id()))));
             }
             found = new NodeCopies(nodes, byPlace.loose(), notOwn);
@@ -90,11 +93,13 @@ public final class CapturedNodes {
     }
 
     /** The settings that each node printed last. */
-    private Map<Integer, ServerSettings> printed(CaptureHistory cluster) {
-        Map<Integer, ServerSettings> byId = new TreeMap<>();
-        textLogs.apply(cluster).nodes().forEach(log -> log.nodeId()
-            .ifPresent(id -> log.settings().ifPresent(settings -> byId.put(id, settings))));
-        return byId;
+    private synchronized Map<Integer, ServerSettings> printed(CaptureHistory cluster) {
+        return printed.computeIfAbsent(cluster, any -> {
+            Map<Integer, ServerSettings> byId = new TreeMap<>();
+            textLogs.apply(cluster).nodes().forEach(log -> log.nodeId()
+                .ifPresent(id -> log.settings().ifPresent(settings -> byId.put(id, settings))));
+            return byId;
+        });
     }
 
     /**
@@ -118,6 +123,31 @@ public final class CapturedNodes {
     /** The names of settings files that contradict the nodes beside which they lie. They are not used. */
     public List<String> notOwn() {
         return found().notOwn();
+    }
+
+    /** The settings files that were seen and not used, as a noun phrase for each reason. */
+    public synchronized List<String> unusedSettings() {
+        if (unused == null) {
+            List<CapturedFile> files = Stream.concat(others.stream(), clusters.stream().flatMap(CapturedNodes::scans)
+                .flatMap(scan -> scan.directory().files().stream())).toList();
+            Set<String> used = clusters.stream().flatMap(this::usedFiles).flatMap(file -> names(file).stream())
+                .collect(Collectors.toSet());
+            unused = List.copyOf(new UnusedSettings(files, found(), used).words());
+        }
+        return unused;
+    }
+
+    /** Those whose values count, and the unreadable ones, which are findings. */
+    private Stream<FileReading<ServerSettings>> usedFiles(CaptureHistory cluster) {
+        Collection<ServerSettings> inUse = settings(cluster).values();
+        return Stream.concat(loose().stream(), newest(cluster).stream().flatMap(node -> node.settingsFile().stream()))
+            .filter(file -> file.value().map(inUse::contains).orElse(true));
+    }
+
+    /** The name of a file, and that of the variables which lie over it. */
+    static List<String> names(FileReading<ServerSettings> file) {
+        Stream<String> ofVariables = file.value().stream().flatMap(settings -> settings.overriddenIn().values().stream());
+        return Stream.concat(Stream.of(file.file().name()), ofVariables).distinct().toList();
     }
 
     private static Stream<DirectoryScan> scans(CaptureHistory cluster) {

@@ -77,12 +77,17 @@ final class SettingsChecks {
     }
 
     private static Action fix(Analysis analysis, int node, Refusal refusal) {
+        String variables = analysis.settings().get(node).overriddenIn().get(refusal.key());
+        if (variables != null) {
+            return Action.of(Type.CHANGE_SETTING, "Correct the variable for " + refusal.key() + " in " + variables
+                + ", which overrides its settings file.");
+        }
         if (isAboutVoters(refusal)) {
             return QuorumChecks.rightControllers(analysis, node);
         }
         Optional<Action> asRegistered = AddressChecks.asLastRegistered(analysis, node).filter(any -> refusal.key()
             .equals(ADVERTISED));
-        return asRegistered.orElse(Action.of(Type.CHANGE_SETTING, (refusal.kind() == Refusal.Kind.MISSING ? "Set " : "Correct ")
-            + refusal.key() + " in its settings."));
+        String verb = refusal.kind() == Refusal.Kind.MISSING ? "Set " : "Correct ";
+        return asRegistered.orElse(Action.of(Type.CHANGE_SETTING, verb + refusal.key() + " in its settings."));
     }
 }

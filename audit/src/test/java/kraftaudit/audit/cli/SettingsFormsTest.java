@@ -150,4 +150,107 @@ class SettingsFormsTest {
         assertTrue(Ran.run("audit", single.toString()).flat()
             .contains("__consumer_offsets needs 3 brokers and the cluster has 1"));
     }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(capture.resolve(name).getParent());
+        return Files.writeString(capture.resolve(name), text);
+    }
+
+    private void assertNotExamined(String words) {
+        String said = said("audit");
+        assertTrue(said.substring(said.indexOf("Not examined")).contains(words), said);
+    }
+
+    /** KafkaDockerWrapper appends the variables to a mounted file, so theirs are the values that count. */
+    @ParameterizedTest
+    @CsvSource({"node11/server.properties, node11/kafka.env, ''", "node11/config/server.properties, node11/config/.env, ''",
+        "node11/data/server.properties, node11/kafka.env, ''", "node11/server.properties, eleven.env, KAFKA_NODE_ID=11"})
+    void variablesLieOverTheFileOfTheirNode(String file, String variables, String more) throws IOException {
+        append("num.io.threads=8");
+        String text = Files.readString(settings);
+        Files.delete(settings);
+        write(file, text);
+        write(variables, "KAFKA_NUM_IO_THREADS=many\n" + more);
+        String said = said("audit");
+        assertTrue(said.contains("refuses to start") && said.contains("num.io.threads is many"), said);
+        assertTrue(said.contains("Correct the variable for num.io.threads in " + variables), said);
+    }
+
+    @Test
+    void aVariableCanCorrectTheFile() throws IOException {
+        String before = said("audit");
+        append("num.io.threads=many");
+        write("node11/kafka.env", "KAFKA_NUM_IO_THREADS=8");
+        assertEquals(before, said("audit"));
+    }
+
+    @Test
+    void variablesLieOverTheFileOfANodeWithoutACopy() throws IOException {
+        write("node13/server.properties", Files.readString(settings) + "\nnode.id=13\nbroker.id=13\n");
+        write("node13/kafka.env", "KAFKA_NUM_IO_THREADS=many");
+        assertTrue(said("audit").contains("Node 13 does not start with its settings: num.io.threads is many"), said("audit"));
+        assertTrue(Ran.run("audit", capture.resolve("node13").toString()).flat()
+            .contains("Kafka does not start with server.properties and kafka.env: num.io.threads is many"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "kafka.env | KAFKA_NUM_IO_THREADS=many | kafka.env, for which it is not clear which node uses it",
+        "server.properties | num.io.threads=many | server.properties, for which it is not clear",
+        "old/server.properties | node.id=11 | old/server.properties, which differs from another settings file of its node",
+        "node11/kafka.properties | node.id=11 | node11/kafka.properties and node11/server.properties, which differ",
+        "node11/configmap.json | {\"data\": | node11/configmap.json, which could not be read"})
+    void aFileThatIsNotUsedIsNamed(String name, String text, String words) throws IOException {
+        write(name, text);
+        assertNotExamined(words);
+    }
+
+    @Test
+    void settingsInAnArchiveOfTheirOwnAreNamed() throws Exception {
+        write("conf/kafka.env", "KAFKA_NUM_IO_THREADS=many");
+        assertEquals(0, Shell.run("sh", capture, Map.of(), "tar -cf conf.tar conf && rm -r conf").code());
+        assertNotExamined("conf.tar/conf/kafka.env");
+    }
+
+    @Test
+    void filesThatAddNothingAreNotNamed() throws IOException {
+        String before = said("audit");
+        write("node11/.env", "KAFKA_HEAP_OPTS=-Xmx1g\nTAG=latest");
+        write("backup/server.properties", Files.readString(settings));
+        assertEquals(before, said("audit"));
+    }
+
+    @Test
+    void anEnvFileAboutSomethingElseIsNotTakenForSettings() throws IOException {
+        Path other = write("other/.env", "POSTGRES_DB=shop\n").getParent();
+        Ran ran = Ran.run("audit", other.toString());
+        assertEquals(ExitCode.INPUT, ran.code());
+        assertEquals("Nothing was audited, because no log directory, text log or setting of Kafka was found.", ran.flat().strip());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"elsewhere.properties", "dangling"})
+    void aLinkIsNamedAndNotFollowed(String target) throws IOException {
+        Files.move(settings, folder.resolve("elsewhere.properties"));
+        Files.createSymbolicLink(settings, folder.resolve(target));
+        assertNotExamined("node11/server.properties, which is a symbolic link");
+    }
+
+    @Test
+    void aLinkThatIsGivenAsAPathIsRead() throws IOException {
+        append("num.io.threads=many");
+        Files.createSymbolicLink(settings, Files.move(settings, folder.resolve("elsewhere")));
+        String said = Ran.run("audit", capture.toString(), settings.toString()).flat();
+        assertTrue(said.contains("num.io.threads is many") && !said.contains("symbolic link"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "tar -cf ../node11.tar . && rm -r ../node11"})
+    void aMountedConfigMapIsReadWhereItsLinksLead(String then) throws Exception {
+        append("num.io.threads=many");
+        assertEquals(0, Shell.run("sh", settings.getParent(), Map.of(), "mkdir ..2026_01 && mv server.properties ..2026_01 && "
+            + "ln -s ..2026_01 ..data && ln -s ..data/server.properties . && " + then).code());
+        String said = said("audit");
+        assertTrue(said.contains("num.io.threads is many") && !said.contains("symbolic link"), said);
+    }
 }

@@ -123,6 +123,11 @@ public final class FileNames {
         return name.equals(METADATA_FOLDER) || file(name, false).kind().used();
     }
 
+    /** Whether a file is named like the settings of a node. */
+    public static boolean isSettings(String name) {
+        return SETTINGS.matcher(name).matches();
+    }
+
     /** Whether a file is named like an archive. Its content decides how it is read. */
     public static boolean isArchive(String name) {
         return !name.startsWith("._") && ARCHIVE_ENDING.matcher(name).find();
@@ -260,7 +265,7 @@ public final class FileNames {
     }
 
     private static Named foreign(String name, boolean amongLogFiles) {
-        if (SETTINGS.matcher(name).matches()) {
+        if (isSettings(name)) {
             return new Named(FileKind.SERVER_SETTINGS);
         }
         if (isArchive(name)) {

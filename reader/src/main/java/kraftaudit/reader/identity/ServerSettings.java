@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 /**
  * What the settings of a node say about harmless keys. Other keys are not kept.
  *
- * @param values trimmed, as Kafka does
+ * @param values       trimmed, as Kafka does
+ * @param overriddenIn for each key whose value comes from variables that lie over the file, the name of their file
  */
-public record ServerSettings(SortedMap<String, String> values, Form form) {
+public record ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn) {
     /** The keys that are kept, and that {@code collect} copies. None can hold a credential. */
     public static final List<String> KEYS = List.copyOf(HarmlessKeys.ALL);
 
@@ -22,6 +23,12 @@ public record ServerSettings(SortedMap<String, String> values, Form form) {
 
     public ServerSettings {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+        overriddenIn = Collections.unmodifiableSortedMap(new TreeMap<>(overriddenIn));
+    }
+
+    /** The settings of a single source. */
+    public ServerSettings(SortedMap<String, String> values, Form form) {
+        this(values, form, Collections.emptySortedMap());
     }
 
     /** The settings of a whole file. */
@@ -50,6 +57,15 @@ public record ServerSettings(SortedMap<String, String> values, Form form) {
         kept.keySet().removeIf(key -> !HarmlessKeys.contains(key));
         boolean earlier = collected && text.form() == Form.FILE;
         return new ServerSettings(kept, earlier ? Form.COLLECTED_EARLIER : text.form());
+    }
+
+    /** These settings with the variables of a container over them, which come from a file of the given name. */
+    public ServerSettings under(ServerSettings variables, String name) {
+        SortedMap<String, String> all = new TreeMap<>(values);
+        all.putAll(variables.values);
+        SortedMap<String, String> sources = new TreeMap<>(overriddenIn);
+        variables.values.keySet().forEach(key -> sources.put(key, name));
+        return new ServerSettings(all, form, sources);
     }
 
     /** Whether the node has Kafka's default for a key that is missing here. If not, its value is unknown. */

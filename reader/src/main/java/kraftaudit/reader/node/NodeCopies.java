@@ -1,5 +1,7 @@
 package kraftaudit.reader.node;
 
+import static kraftaudit.reader.node.SettingsFiles.place;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -13,7 +15,6 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
-import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
 
 /**
@@ -36,13 +37,12 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
             .forEach(place -> disks.add(new Disk(place, Optional.empty(),
                 others.stream().filter(file -> Disk.parent(file.name()).equals(place)).toList())));
         disks.sort(Comparator.comparing((Disk disk) -> !disk.hasMetadataLog()).thenComparing(Disk::label));
-        List<FileReading<ServerSettings>> files = Stream.concat(others.stream(),
-                scans.stream().flatMap(scan -> scan.directory().files().stream()))
-            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS).map(IdentityFiles::settings)
-            .filter(NodeCopies::isAboutKafka).toList();
-        List<String> examples = files.stream().filter(file -> isExample(file, disks)).map(file -> file.file().name()).toList();
-        List<FileReading<ServerSettings>> settings = files.stream().filter(file -> !examples.contains(file.file().name()))
+        List<CapturedFile> seen = Stream.concat(others.stream(), scans.stream().flatMap(scan -> scan.directory().files().stream()))
             .toList();
+        List<FileReading<ServerSettings>> files = SettingsFiles.read(seen).stream().filter(NodeCopies::isAboutKafka).toList();
+        List<String> examples = files.stream().filter(file -> isExample(file, disks)).map(file -> file.file().name()).toList();
+        List<FileReading<ServerSettings>> settings = SettingsFiles.joinedByPlace(
+            files.stream().filter(file -> !examples.contains(file.file().name())).toList(), disks);
         others.stream().filter(CapturedFile::isEmptyFolder).map(folder -> new Disk(folder.name(), Optional.empty(), List.of()))
             .filter(empty -> isLogDirectory(empty, settings)).forEach(disks::add);
         List<List<Disk>> groups = new ArrayList<>();
@@ -61,20 +61,28 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
                 loose.add(file);
             }
         }
-        return new NodeCopies(groups.stream().map(group -> new NodeCopy(group, nearest(owned.getOrDefault(group, List.of()),
-            group))).map(EmptyDirectories::added).toList(), List.copyOf(loose), examples);
+        List<NodeCopy> nodes = new ArrayList<>();
+        for (List<Disk> group : groups) {
+            Optional<FileReading<ServerSettings>> own = SettingsFiles.ofNode(owned.getOrDefault(group, List.of()),
+                place -> nearness(place, group));
+            nodes.add(EmptyDirectories.added(new NodeCopy(group, own)));
+        }
+        return new NodeCopies(List.copyOf(nodes), List.copyOf(SettingsFiles.joinedById(loose)), examples);
+    }
+
+    /** The settings in a capture without log directories, with variables laid over their files. Some may be unreadable. */
+    public static List<FileReading<ServerSettings>> settingsAmong(List<CapturedFile> files) {
+        List<FileReading<ServerSettings>> settings = SettingsFiles.read(files).stream()
+            .filter(file -> isAboutKafka(file) || file.value().isEmpty()).toList();
+        return SettingsFiles.joinedById(SettingsFiles.joinedByPlace(settings, List.of()));
     }
 
     private static List<String> directories(FileReading<ServerSettings> file) {
         return file.value().map(ServerSettings::directories).orElse(List.of());
     }
 
-    private static String place(FileReading<ServerSettings> file) {
-        return Disk.parent(file.file().name());
-    }
-
     /** An env file or a ConfigMap can be about anything, such as the heap. */
-    private static boolean isAboutKafka(FileReading<ServerSettings> file) {
+    public static boolean isAboutKafka(FileReading<ServerSettings> file) {
         return file.file().name().endsWith(".properties") || file.value().filter(found -> !found.values().isEmpty()).isPresent();
     }
 
@@ -85,7 +93,7 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
                 || disk.notes().filter(notes -> directories(file).contains(notes.folder())).isPresent())) {
             return false;
         }
-        OptionalInt id = file.value().map(ServerSettings::nodeId).orElse(OptionalInt.empty());
+        OptionalInt id = SettingsFiles.nodeId(file);
         return place(file).matches("(.*/)?(config|kafka)(/kraft)?")
             || disks.stream().anyMatch(disk -> disk.notes().isPresent() || disk.nodeId().isPresent() && !disk.nodeId()
             .equals(id));
@@ -125,7 +133,7 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
     private static List<List<Disk>> owners(FileReading<ServerSettings> file, List<List<Disk>> groups,
         List<FileReading<ServerSettings>> all) {
         String place = place(file);
-        OptionalInt id = file.value().map(ServerSettings::nodeId).orElse(OptionalInt.empty());
+        OptionalInt id = SettingsFiles.nodeId(file);
         List<List<Disk>> below = groups.stream().filter(group -> place.isEmpty()
             || group.stream().anyMatch(disk -> (disk.place() + "/").startsWith(place + "/"))).toList();
         // The only settings that lie with a node's directory are its own, even if they have another id.
@@ -138,13 +146,5 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
             .filter(group -> id.isPresent() && group.stream().anyMatch(disk -> disk.nodeId().equals(id))).toList();
         int best = named.stream().mapToInt(group -> nearness(place, group)).max().orElse(0);
         return named.stream().filter(group -> nearness(place, group) == best).toList();
-    }
-
-    /** Empty if files that are equally near disagree. */
-    private static Optional<FileReading<ServerSettings>> nearest(List<FileReading<ServerSettings>> files, List<Disk> group) {
-        int best = files.stream().mapToInt(file -> nearness(place(file), group)).max().orElse(0);
-        List<FileReading<ServerSettings>> near = files.stream().filter(file -> nearness(place(file), group) == best).toList();
-        return near.stream().map(file -> file.value().map(ServerSettings::values)).distinct().count() == 1
-            ? Optional.of(near.get(0)) : Optional.empty();
     }
 }

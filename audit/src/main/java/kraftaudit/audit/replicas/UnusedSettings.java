@@ -1,0 +1,129 @@
+package kraftaudit.audit.replicas;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.IdentityFiles;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.NodeCopies;
+
+/** The settings files that were seen and not used. It starts from all files, so that none can be left out silently. */
+final class UnusedSettings {
+    private static final int MOST_NAMES = 6;
+
+    private final List<CapturedFile> seen;
+    private final NodeCopies found;
+    private final Set<String> used;
+    /** What the used files say, each on its own. A further file that says the same adds nothing. */
+    private final Set<Map<String, String>> examined;
+
+    private enum Reason {
+        NOT_OWN("which is probably not the file that the node uses", "which are probably not the files that the nodes use"),
+        NO_OWNER("for which it is not clear which node uses it", "for which it is not clear which nodes use them"),
+        DIFFERS("which differs from another settings file of its node", "which differ from other settings files of their nodes"),
+        UNREADABLE("which could not be read", "which could not be read"),
+        LINK("which is a symbolic link and is not followed (give the file as a PATH)",
+            "which are symbolic links and are not followed (give the files as PATHs)");
+
+        private final String ofOne;
+        private final String ofSeveral;
+
+        Reason(String ofOne, String ofSeveral) {
+            this.ofOne = ofOne;
+            this.ofSeveral = ofSeveral;
+        }
+    }
+
+    /**
+     * @param files all files of the capture
+     * @param used  the names of those whose settings are examined, or that a finding reports as unreadable
+     */
+    UnusedSettings(List<CapturedFile> files, NodeCopies found, Set<String> used) {
+        this.found = found;
+        this.used = used;
+        seen = files.stream().filter(UnusedSettings::maySetSomething).toList();
+        examined = seen.stream().filter(file -> used.contains(file.name())).map(IdentityFiles::settings)
+            .flatMap(file -> file.value().stream()).map(ServerSettings::values).collect(Collectors.toSet());
+    }
+
+    private static boolean maySetSomething(CapturedFile file) {
+        return switch (file.kind()) {
+            case SERVER_SETTINGS -> true;
+            case SYMBOLIC_LINK, UNREADABLE -> FileNames.isSettings(file.ownName());
+            // Settings in an archive without a log directory count as foreign.
+            case FOREIGN -> file.length() > 0 && FileNames.isSettings(file.ownName());
+            default -> false;
+        };
+    }
+
+    /** A noun phrase for each reason, with the names of the files. */
+    List<String> words() {
+        Map<Reason, List<String>> names = new EnumMap<>(Reason.class);
+        for (CapturedFile file : seen) {
+            if (!used.contains(file.name())) {
+                reason(file).ifPresent(reason -> names.computeIfAbsent(reason, any -> new ArrayList<>()).add(file.name()));
+            }
+        }
+        List<String> phrases = new ArrayList<>();
+        names.forEach((reason, all) -> phrases.add(some(all) + ", " + (all.size() == 1 ? reason.ofOne : reason.ofSeveral)));
+        return phrases;
+    }
+
+    private static String some(List<String> names) {
+        if (names.size() <= MOST_NAMES) {
+            return English.and(names);
+        }
+        return English.list(names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+    }
+
+    /** Empty if nothing is lost with the file. */
+    private Optional<Reason> reason(CapturedFile file) {
+        if (found.notOwn().contains(file.name())) {
+            return Optional.of(Reason.NOT_OWN);
+        }
+        if (file.kind() == FileKind.SYMBOLIC_LINK) {
+            return leadsToSeenFile(file) ? Optional.empty() : Optional.of(Reason.LINK);
+        }
+        if (file.kind() == FileKind.UNREADABLE) {
+            return Optional.of(Reason.UNREADABLE);
+        }
+        FileReading<ServerSettings> reading = IdentityFiles.settings(file);
+        if (reading.value().isEmpty()) {
+            return Optional.of(Reason.UNREADABLE);
+        }
+        if (!NodeCopies.isAboutKafka(reading) || examined.contains(reading.value().get().values())) {
+            return Optional.empty();
+        }
+        boolean hasNoOwner = file.kind() == FileKind.FOREIGN
+            || found.loose().stream().anyMatch(loose -> CapturedNodes.names(loose).contains(file.name()));
+        return Optional.of(hasNoOwner ? Reason.NO_OWNER : Reason.DIFFERS);
+    }
+
+    /** In a mounted ConfigMap the files lie in a folder such as {@code ..2026_01_31_09_00_00.1}. An archive has no targets. */
+    private boolean leadsToSeenFile(CapturedFile link) {
+        String folder = link.name().substring(0, link.name().lastIndexOf('/') + 1);
+        Pattern mounted = Pattern.compile(Pattern.quote(folder) + "\\.\\.[^/]+/" + Pattern.quote(link.ownName()));
+        return seen.stream().filter(file -> file.kind() == FileKind.SERVER_SETTINGS)
+            .anyMatch(file -> mounted.matcher(file.name()).matches() || isSameFile(link, file));
+    }
+
+    private static boolean isSameFile(CapturedFile link, CapturedFile file) {
+        try {
+            return Files.isSameFile(link.path(), file.path());
+        } catch (IOException dangling) {
+            return false;
+        }
+    }
+}
