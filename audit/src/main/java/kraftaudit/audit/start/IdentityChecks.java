@@ -52,6 +52,7 @@ final class IdentityChecks {
             checks.disks.stream().filter(disk -> !node.node().isOutsideLogDirs(disk)).forEach(checks::directory);
             node.node().settings().ifPresent(checks::settings);
             checks.unlisted();
+            node.node().missingDirectories().forEach(checks::missing);
         }
         return checks.found;
     }
@@ -127,6 +128,15 @@ final class IdentityChecks {
         } else if (isTwin(disk)) {
             refuses(disk.label() + " has the directory id of another log directory", rewrite(disk, true, "The file was copied"));
         }
+    }
+
+    /** Kafka does not create the directory, and treats it like one that is not formatted. */
+    private void missing(String path) {
+        Problem problem = Problem.of("N01", Effect.REFUSES, node, "its log directory " + path + " did not exist when collect ran",
+            Action.of(Type.REPAIR_FILES, "Check that Kafka does not see " + path + " either: collect may have run without that "
+                + "volume. If a disk should be mounted there, mount it. If it is a new one, format it: kafka-storage.sh format "
+                + "--ignore-formatted leaves the other directories as they are."));
+        found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
     }
 
     private boolean isTwin(Disk disk) {

@@ -27,6 +27,11 @@ is_empty() {
     done
 }
 
+# is_missing PATH: test cannot tell that from a closed folder above it
+is_missing() {
+    case $(ls -dL "$1" 2>&1 >/dev/null) in *'No such file or directory') ;; *) return 1 ;; esac
+}
+
 is_closed() {
     [ -d "$1" ] && { [ ! -r "$1" ] || [ ! -x "$1" ]; }
 }
@@ -141,10 +146,13 @@ surroundings() {
     printf '%s' "$empty"
     # These may lie outside the folders that were named.
     file=$(settings_file) && [ -r "$file" ] || return 0
-    harmless <"$file" | while IFS= read -r line; do
-        case $line in log.dir[=\ ]* | log.dirs[=\ ]* | metadata.log.dir[=\ ]*) printf '%s\n' "${line#*=}" ;; esac
+    # Without -r, read joins continued lines, as Kafka does.
+    harmless <"$file" | while read line; do
+        case $line in log.dir[=:\ ]* | log.dirs[=:\ ]* | metadata.log.dir[=:\ ]*) printf '%s\n' "${line#*[=:]}" ;; esac
     done | tr , '\n' | while read -r folder; do
-        case $folder in /*) ! is_empty "$folder" || printf ' empty %s\n' "$(plain "${folder%/}")" ;; esac
+        case $folder in /*) ;; *) continue ;; esac
+        ! is_empty "$folder" || printf ' empty %s\n' "$(plain "${folder%/}")"
+        ! is_missing "$folder" || printf ' missing %s\n' "$(plain "${folder%/}")"
     done
 }
 

@@ -151,6 +151,34 @@ class DiskCommandTest {
         }
     }
 
+    /** Node 1 with its directories a and b, and with settings that name some more. */
+    private Path nodeWith(String directories) throws IOException {
+        Path node = node("unformatted-log-dir").toRealPath();
+        Files.writeString(node.resolve("server.properties"), "\nlog.dirs=" + directories.replace("@", node.toString()) + "\n",
+            StandardOpenOption.APPEND);
+        return node;
+    }
+
+    /** Kafka 3.6.2, 3.9.1 and 4.4.0 exit with "No `meta.properties` found". */
+    @ParameterizedTest
+    @CsvSource({"'@/a,@/b,@/gone'", "'@/a, @/gone/ ,@/b'", "'@/a,@/b,\\\n  @/gone'"})
+    void collectNotesALogDirectoryThatIsMissing(String directories) throws Exception {
+        Path node = nodeWith(directories);
+        Path archive = collect(node);
+        JsonNode answer = partitions(archive);
+        assertEquals("REFUSES", nextStart(answer));
+        assertTrue(answer.at("/clusters/0/problems/0/message").asText().endsWith(node + "/gone did not exist when collect ran"),
+            answer::toString);
+        editNotes(archive, " missing .*\n", "");
+        assertEquals("STARTS", nextStart(partitions(archive)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'/not/mounted/here/a,/not/mounted/here/b,/not/mounted/here/gone'", "'@/a,@/b\nlog.dir=@/gone'"})
+    void aPathThatKafkaDoesNotUseHereIsNotMissing(String directories) throws Exception {
+        assertEquals("STARTS", nextStart(partitions(collect(nodeWith(directories)))));
+    }
+
     @Test
     void lostAndFoundStopsABrokerThatNeverRan() throws Exception {
         Path node = node("lost-and-found");

@@ -19,9 +19,10 @@ import kraftaudit.reader.capture.FileNames;
  * @param log          the files of the metadata log
  * @param folders      the folders in it, unless it has a listing of partition folders
  * @param emptyFolders paths on the node of empty folders that may be log directories
+ * @param missing      paths that the settings name as log directories, and that did not exist where the script ran
  */
 public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, List<Long> account, ListedFolder top,
-    ListedFolder log, List<String> folders, List<String> emptyFolders) {
+    ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing) {
     private static final int LONGEST = 4 << 20;
 
     /** A line that is malformed is left out, since {@code df} and {@code ls} differ between systems. */
@@ -38,7 +39,8 @@ public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, 
         return new DirectoryNotes(space.map(words -> numbers(words[0], words[1], words[2])).orElse(List.of()),
             space.map(words -> words[3]).orElse(""), numbers(lines, "inodes"), numbers(lines, "user"),
             folder("", values(lines, "top")), folder(FileNames.METADATA_FOLDER, values(lines, "log")),
-            values(lines, "folder").toList(), values(lines, "empty").distinct().toList());
+            values(lines, "folder").toList(), values(lines, "empty").distinct().toList(),
+            values(lines, "missing").distinct().toList());
     }
 
     private static Stream<String> values(List<String> lines, String word) {

@@ -7,7 +7,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.folder.DirectoryNotes;
 import kraftaudit.reader.identity.CopyNotes;
 
-/** An archive of {@code collect} has no entry for a log directory that is empty. The notes of the other directories name it. */
+/** An archive of {@code collect} has no entry for an empty or missing log directory. The notes of the others name it. */
 final class EmptyDirectories {
     private EmptyDirectories() {
     }
@@ -35,5 +35,14 @@ final class EmptyDirectories {
             }
         }
         return all.size() == node.disks().size() ? node : new NodeCopy(all, node.settingsFile());
+    }
+
+    /** If the volumes were mounted elsewhere for the copy, it means nothing that the paths in the settings did not exist. */
+    static List<String> missing(NodeCopy node) {
+        List<String> configured = node.configured();
+        List<String> copied = node.disks().stream().flatMap(disk -> node.path(disk).stream()).toList();
+        return node.disks().stream().filter(disk -> disk.notes().map(CopyNotes::folder).filter(configured::contains).isPresent())
+            .flatMap(disk -> DirectoryNotes.read(disk.all(FileKind.COPY_NOTES).get(0)).missing().stream())
+            .filter(path -> configured.contains(path) && !copied.contains(path)).distinct().toList();
     }
 }

@@ -51,6 +51,11 @@ public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> s
         return settings().map(ServerSettings::directories).orElse(List.of());
     }
 
+    /** The log directories in its settings that did not exist when {@code collect} ran on the node. */
+    public List<String> missingDirectories() {
+        return EmptyDirectories.missing(this);
+    }
+
     /** Where a directory is on the node, if the capture tells. */
     public Optional<String> path(Disk disk) {
         return disk.notes().map(CopyNotes::folder).or(() -> configured().size() == 1 && disks.size() == 1
