@@ -8,6 +8,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
+import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.report.Times;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
@@ -158,7 +159,8 @@ public final class Sentences {
         String skipped = corrections.nextProducerId().isEmpty() ? ""
             : " The new log skips all producer ids that the old quorum can have handed out." + raised;
         return List.of("Settings go back too: if a lost change raised a retention limit, brokers delete by the old one. A broker "
-            + "renames the folders of lost topics to `*-stray`; up to Kafka 3.6 it deletes them." + skipped);
+            + "renames the folders of lost topics to `*-stray`; up to Kafka " + Behaviour.DELETES_STRAY_FOLDERS.last()
+            + " it deletes them." + skipped);
     }
 
     /** What stands before all else, a paragraph each: that no recovery is needed, and what a start would destroy. */

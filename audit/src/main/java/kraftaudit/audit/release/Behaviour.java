@@ -12,6 +12,7 @@ public enum Behaviour {
         + "log."),
     CHECKS_LEVEL_FOR_JBOD("3.8", "", "A broker with several log directories logs a fault if `metadata.version` is below "
         + "3.7-IV2."),
+    HAS_TIERED_STORAGE("3.6", "", "A broker with tiered storage needs `remote.log.storage.manager.class.name`."),
     TIERS_ONE_DIRECTORY_ONLY("3.6", "3.7", "Tiered storage is refused together with several log directories."),
     PROMOTES_FUTURE_FOLDERS("3.7", "", "At the start, a `*-future` folder replaces the current one if the metadata already names "
         + "its directory."),
@@ -20,10 +21,17 @@ public enum Behaviour {
     HAS_DYNAMIC_QUORUM("3.9", "", "`controller.quorum.bootstrap.servers` can replace `controller.quorum.voters`, and a "
         + "controller's listener may be advertised."),
     HAS_ZOOKEEPER_MODE("3.3", "3.9", "A node without `process.roles` uses ZooKeeper, and a migration is possible."),
+    DROPS_OLD_LEVELS("4.0", "", "A `metadata.version` below 3.3-IV3 cannot be read."),
+    RESERVES_CONTROLLER_LISTENERS("4.0", "", "`inter.broker.listener.name` must not name a controller's listener, even on a node "
+        + "that is no broker."),
+    MATCHES_WHOLE_ADDRESSES("4.0", "", "The address of a controller must be nothing but a host and a port. Before, other text "
+        + "in front of the host is skipped."),
+    CHECKS_GROUP_HEARTBEATS("4.0", "", "The heartbeat interval of a group must be less than its session timeout."),
+    LIMITS_FUTURE_TIMESTAMPS("3.6", "", "`message.timestamp.after.max.ms` limits how far ahead a message may be dated. Before, "
+        + "only `message.timestamp.difference.max.ms` does, in both directions."),
     REFUSES_FUTURE_TIMESTAMPS("4.0", "", "By default, a message that is dated more than an hour ahead is refused."),
+    CHECKS_SMALL_SEGMENTS("4.0", "", "`log.segment.bytes` must be at least 1 MiB."),
     CHECKS_SMALL_TOPIC_SEGMENTS("4.1", "", "A broker does not start while a topic has a `segment.bytes` below 1 MiB."),
-    HAS_LISTS_OF_LISTENERS("4.2", "", "Listeners and log directories are parsed as lists: an empty entry is refused, and a "
-        + "repeated one is ignored."),
     APPLIES_ADDRESS_RANGES("4.4", "", "An ACL for an address range applies to its addresses. Before, it matches nobody.");
 
     private final String first;
@@ -40,6 +48,16 @@ public enum Behaviour {
     public boolean isIn(Release release) {
         boolean hasEnded = Release.parse(last).filter(end -> !end.isAtLeast(release)).isPresent();
         return release.isAtLeast(Release.parse(first).orElseThrow()) && !hasEnded;
+    }
+
+    /** The first release that has it, such as {@code 3.9}. */
+    public String first() {
+        return first;
+    }
+
+    /** The last release that has it; empty if the newest still does. */
+    public String last() {
+        return last;
     }
 
     /** Its row in the manual. */

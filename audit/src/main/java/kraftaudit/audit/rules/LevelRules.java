@@ -4,7 +4,6 @@ import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,9 +18,11 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
+import kraftaudit.reader.settings.Definitions;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -187,13 +188,6 @@ final class LevelRules {
     static final List<Dependency> DEPENDENCIES = List.of(
         new Dependency("eligible.leader.replicas.version", 1, LogState.METADATA_VERSION, 23));
 
-    /**
-     * Highest levels of the features in Kafka's newest release (enum Feature). There are separate rules for kraft.version and
-     * metadata.version.
-     */
-    static final Map<String, Integer> HIGHEST = Map.of("transaction.version", 2, "group.version", 1,
-        "eligible.leader.replicas.version", 1, "share.version", 2, "streams.version", 1);
-
     private static void dependencies(ClusterInput input, Verdict verdict) {
         for (ClusterInput.Own own : input.lineages()) {
             SortedMap<String, Steps<Integer>> features = own.branch().state().features();
@@ -213,13 +207,13 @@ final class LevelRules {
     private static void level(Verdict verdict, String name, Step<Integer> step) {
         verdict.examined();
         int level = step.value().orElseThrow();
-        Integer highest = HIGHEST.get(name);
-        if (highest == null) {
+        Definitions.Levels known = Definitions.features(Release.NEWEST.toString()).get(name);
+        if (known == null) {
             verdict.broken(NOTE, Where.cause(step.record()), name + " " + level, "",
                 "a feature that no known release has");
-        } else if (level < 0 || level > highest) {
+        } else if (level < 0 || level > known.max()) {
             verdict.broken(level < 0 ? IRREGULAR : NOTE, Where.cause(step.record()), name + " " + level,
-                "a level from 0 to " + highest, "a level that no known release has");
+                "a level from 0 to " + known.max(), "a level that no known release has");
         }
     }
 

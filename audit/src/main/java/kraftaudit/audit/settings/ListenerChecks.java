@@ -78,7 +78,8 @@ final class ListenerChecks {
         List<Listener> given = Listener.parse(values, ADVERTISED);
         if (!values.behaves(Behaviour.HAS_DYNAMIC_QUORUM)) {
             require(values.isBroker() ? ofBroker.containsAll(given) : !values.isSet(ADVERTISED), ADVERTISED,
-                "before Kafka 3.9, " + ADVERTISED + " must not be set for a controller's listener");
+                "before Kafka " + Behaviour.HAS_DYNAMIC_QUORUM.first() + ", " + ADVERTISED
+                    + " must not be set for a controller's listener");
         }
         for (Listener listener : values.isSet(ADVERTISED) ? given : ofBroker) {
             require(!listener.isOnAllInterfaces(), ADVERTISED,
@@ -100,7 +101,7 @@ final class ListenerChecks {
         require(!name.isEmpty(), BETWEEN_BROKERS, BETWEEN_BROKERS + " is empty");
         String is = named ? BETWEEN_BROKERS + " is " + Values.shown(name)
             : "without " + BETWEEN_BROKERS + " it talks to other brokers on " + Values.shown(name);
-        if (values.isBroker() || named && values.isAtLeast(4, 0)) {
+        if (values.isBroker() || named && values.behaves(Behaviour.RESERVES_CONTROLLER_LISTENERS)) {
             require(!Listener.controllerNames(values).contains(name), BETWEEN_BROKERS,
                 is + ", which is a listener of the controller");
         }

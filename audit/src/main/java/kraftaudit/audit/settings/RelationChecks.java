@@ -67,7 +67,7 @@ final class RelationChecks {
     private static void heartbeatWithinSession(Values values, String group) throws Stop {
         String heartbeat = group + "heartbeat.interval.ms";
         String session = group + "session.timeout.ms";
-        if (values.defines(heartbeat, session) && values.isAtLeast(4, 0)) {
+        if (values.defines(heartbeat, session) && values.behaves(Behaviour.CHECKS_GROUP_HEARTBEATS)) {
             require(values.number(heartbeat).orElseThrow() < values.number(session).orElseThrow(), heartbeat,
                 heartbeat + " must be less than " + session);
         }

@@ -65,7 +65,8 @@ final class RoleChecks {
             if (!asksServers) {
                 throw Values.refusal(Refusal.Kind.MISSING, VOTERS, "its settings name no controller");
             }
-            require(values.behaves(Behaviour.HAS_DYNAMIC_QUORUM), VOTERS, "before Kafka 3.9 it needs " + VOTERS);
+            require(values.behaves(Behaviour.HAS_DYNAMIC_QUORUM), VOTERS,
+                "before Kafka " + Behaviour.HAS_DYNAMIC_QUORUM.first() + " it needs " + VOTERS);
         } else if (values.isController()) {
             require(ids.contains(nodeId(values)), VOTERS, "it is a controller, but " + VOTERS + " lacks it");
         } else {
@@ -75,7 +76,7 @@ final class RoleChecks {
 
     private static String host(Values values, String key, String address, String form) throws Stop {
         Matcher parts = ADDRESS.matcher(address);
-        if (!parts.matches() && !values.isAtLeast(4, 0) && address.matches(".*:[0-9]+")) {
+        if (!parts.matches() && !values.behaves(Behaviour.MATCHES_WHOLE_ADDRESSES) && address.matches(".*:[0-9]+")) {
             // These releases skip whatever stands before a host name.
             throw Values.doubt(Doubt.Kind.NOT_CHECKED, key);
         }

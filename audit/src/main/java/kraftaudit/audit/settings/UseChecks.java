@@ -2,6 +2,7 @@ package kraftaudit.audit.settings;
 
 import java.util.List;
 import java.util.Set;
+import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
 
@@ -60,7 +61,8 @@ final class UseChecks {
 
     private static void tieredStorage(Values values) throws Stop {
         String key = "remote.log.storage.manager.class.name";
-        if (values.isAtLeast(3, 6) && values.isBroker() && values.isTrue("remote.log.storage.system.enable")) {
+        if (values.behaves(Behaviour.HAS_TIERED_STORAGE) && values.isBroker()
+            && values.isTrue("remote.log.storage.system.enable")) {
             require(values.isSet(key), key, "tiered storage is enabled, but " + key + " is not set");
         }
     }

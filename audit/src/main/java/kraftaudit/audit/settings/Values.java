@@ -88,10 +88,6 @@ final class Values {
         return behaviour.isIn(release);
     }
 
-    boolean isAtLeast(int major, int minor) {
-        return release.isAtLeast(new Release(major, minor));
-    }
-
     boolean defines(String... keys) {
         return Stream.of(keys).allMatch(definitions::containsKey);
     }
@@ -137,7 +133,7 @@ final class Values {
     /** The reader drops a comment behind a value. An address with one is malformed, but other lists can go on after it. */
     String whole(String key, String value) throws Stop {
         boolean isAddress = List.of(Listener.BOUND, Listener.ADVERTISED).contains(key)
-            || key.startsWith("controller.quorum.") && isAtLeast(4, 0);
+            || key.startsWith("controller.quorum.") && behaves(Behaviour.MATCHES_WHOLE_ADDRESSES);
         if (value.endsWith("(more)") && !isAddress) {
             throw doubt(Doubt.Kind.NOT_CHECKED, key.startsWith("listener.name.") ? "a setting of one listener" : key);
         }

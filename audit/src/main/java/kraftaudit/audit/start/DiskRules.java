@@ -20,6 +20,8 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.disk.Blocked;
 import kraftaudit.audit.disk.Disks;
+import kraftaudit.audit.release.Behaviour;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -52,11 +54,11 @@ final class DiskRules {
         Map<List<Object>, List<Blocked>> alike = all.replicas().stream().collect(Collectors.groupingBy(
             blocked -> List.of(blocked.broker(), blocked.obstacle().why(), blocked.certain()), LinkedHashMap::new,
             Collectors.toList()));
-        alike.values().forEach(replicas -> report(replicas, verdict));
+        alike.values().forEach(replicas -> report(input.analysis(), replicas, verdict));
     }
 
     /** @param replicas of one broker, with one reason */
-    private static void report(List<Blocked> replicas, Verdict verdict) {
+    private static void report(Analysis analysis, List<Blocked> replicas, Verdict verdict) {
         Blocked largest = replicas.stream().max(Comparator.comparingLong(blocked -> blocked.obstacle().bytes())).orElseThrow();
         List<String> names = replicas.stream().map(blocked -> blocked.obstacle().partition()).toList();
         String kept = Problem.some(names.stream()) + " ("
@@ -71,13 +73,13 @@ final class DiskRules {
         } else {
             what = "a timestamp in the future " + (largest.certain() ? "blocks" : "may block") + " the "
                 + (largest.ofCompaction() ? "compaction" : "retention") + " of " + kept + " on broker " + largest.broker();
-            assessment = future(largest);
+            assessment = future(largest, Releases.of(analysis, largest.broker()));
         }
         verdict.broken(largest.certain() ? Severity.IRREGULAR : Severity.NOTE, Where.copy(largest.disk().label()), "", "", what,
             List.of(assessment.saying(IncidentWords.sentence(what)).about(List.of(largest.broker())).affecting(names)));
     }
 
-    private static Assessment future(Blocked blocked) {
+    private static Assessment future(Blocked blocked, Releases releases) {
         Obstacle obstacle = blocked.obstacle();
         long timestamp = obstacle.timestamp().orElseThrow();
         boolean isDate = TimeWords.isTime(timestamp);
@@ -91,8 +93,22 @@ final class DiskRules {
         return Assessment.of(Urgency.AT_RISK, RETENTION, "")
             .because(segment + " Kafka starts with the oldest segment, so that one and all later ones stay "
                 + (isDate ? "until " + TimeWords.second(obstacle.until().orElseThrow()) : "for good") + ".")
-            .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. From Kafka 3.6 on, the topic "
-                + "setting message.timestamp.after.max.ms refuses such messages. To free the space, see the options that "
-                + "`disk` lists.").tool("disk", ""));
+            .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. " + prevention(releases)
+                + " To free the space, see the options that `disk` lists.").tool("disk", ""));
+    }
+
+    private static String prevention(Releases releases) {
+        String setting = "message.timestamp.after.max.ms";
+        if (releases.certainly(Behaviour.REFUSES_FUTURE_TIMESTAMPS)) {
+            return "This release refuses messages that are over an hour ahead, unless " + setting + " was raised.";
+        }
+        if (releases.certainly(Behaviour.LIMITS_FUTURE_TIMESTAMPS)) {
+            return "The topic setting " + setting + " refuses such messages.";
+        }
+        if (releases.possibly(Behaviour.LIMITS_FUTURE_TIMESTAMPS)) {
+            return "From Kafka " + Behaviour.LIMITS_FUTURE_TIMESTAMPS.first() + " on, the topic setting " + setting
+                + " refuses such messages.";
+        }
+        return "The topic setting message.timestamp.difference.max.ms refuses such messages, but old ones too.";
     }
 }

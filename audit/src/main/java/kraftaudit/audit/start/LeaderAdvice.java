@@ -64,8 +64,8 @@ public final class LeaderAdvice {
             Action.of(Action.Type.ADMINISTER, condition + "with " + Names.nodes("broker", needed) + " running and no other "
                 + "replica, make the best of them the leader. The others truncate to match it within a second, so keep their "
                 + "copies.").with(ClusterCommands.elect(orders)),
-            Action.of(Action.Type.ADMINISTER, "That took broker " + broker + " off the replicas, so its start renames its "
-                + "folders to *-stray and truncates none. Only after that start, assign it again.")
+            Action.of(Action.Type.ADMINISTER, "That took broker " + broker + " off the replicas, so its start truncates none "
+                + "of its folders. " + StrayFolders.of(analysis, broker).advice() + " Only after that start, assign it again.")
                 .with(ClusterCommands.assignAgain(orders.keySet())));
     }
 

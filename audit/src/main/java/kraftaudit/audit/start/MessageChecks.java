@@ -169,7 +169,7 @@ final class MessageChecks {
         add("N05", Effect.AT_RISK, rest, "its next start leaves " + Problem.some(rest.stream().map(Replica::place))
             + " unused, for want of the right name or topic id",
             Action.of(Type.CHECK, "Kafka fetches its partitions again from their leaders. Check that another replica leads, and "
-                + "that the disk has room for both. Up to 3.6, Kafka deletes a stray folder within a minute, so copy it first."));
+                + "that the disk has room for both. " + StrayFolders.of(analysis, node.id()).advice()));
     }
 
     private void takeBack(DiskCommands commands, Replica spare) {
@@ -189,11 +189,13 @@ final class MessageChecks {
             || one.why() == Why.MARKED_DELETED) && one.discard().filter(cut -> cut.losesCommitted() || followsUncleanElection(one)
                 || cut.from() == one.log().start()).isPresent()
             && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly));
+        boolean keepsStrays = StrayFolders.of(analysis, node.id()) == StrayFolders.RENAMED;
+        String deleted = keepsStrays ? "" : ", and may delete one that the metadata does not assign to the broker";
         add("N06", aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST : Effect.AT_RISK,
             aside, "the leader of " + BrokerRows.names(aside) + " lacks " + count(aside) + ", which remain in "
                 + Problem.some(aside.stream().map(Replica::place)),
                 Action.of(Type.CHECK, "Copy these folders out of the log directory, and do not rename them back: Kafka would "
-                + "truncate them. It deletes a folder named *-delete, and up to 3.6 a stray one too. kafka-dump-log.sh "
+                + "truncate them. It deletes a folder named *-delete" + deleted + ". kafka-dump-log.sh "
                 + "--print-data-log reads the messages."));
     }
 

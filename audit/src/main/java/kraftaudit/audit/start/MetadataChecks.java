@@ -47,14 +47,14 @@ final class MetadataChecks {
             return Optional.empty();
         }
         boolean coming = unknown.stream().anyMatch(one -> one.why() == Why.UNKNOWN_TOPIC);
-        String folders = (coming ? "it would rename " : "it has renamed ") + Names.count(unknown.size(), "partition folder")
-            + " with messages (" + BrokerRows.names(unknown) + ") to *-stray";
+        StrayFolders strays = StrayFolders.of(analysis, node.id());
+        String folders = coming ? "it would " + strays.fateOf(withMessages(unknown))
+            : "it has renamed " + withMessages(unknown) + " to *-stray";
         Optional<Origin> birth = analysis.coverage().from().filter(from -> from.offset() == 0 && analysis.migration().isEmpty());
         if (birth.isEmpty() && unknown.size() < held.size()) {
             return Optional.of(Problem.of("N07", Effect.NOTE, node, folders + ", whose topics may have been deleted before the "
                 + "log begins", Action.of(Type.FOLLOW_UP,
-                "If those topics were deleted, nothing is wrong. From 3.7 on, Kafka keeps a stray folder. Up to 3.6 it deletes "
-                    + "it within a minute of the start, so copy those that you need.")));
+                "If those topics were deleted, nothing is wrong. " + (coming ? strays : StrayFolders.RENAMED).advice())));
         }
         boolean most = unknown.size() * 2 > held.size();
         String cause = "the metadata does not have their topic ids";
@@ -68,6 +68,10 @@ final class MetadataChecks {
         String summary = IncidentWords.sentence(cause + ": broker " + node.id() + " has renamed "
             + Names.count(unknown.size(), "partition folder") + " with messages to *-stray");
         return Optional.of(coming ? problem : problem.assessed(one -> one.saying(summary)));
+    }
+
+    private static String withMessages(List<Replica> replicas) {
+        return Names.count(replicas.size(), "partition folder") + " with messages (" + BrokerRows.names(replicas) + ")";
     }
 
     /** Partitions that were created or moved after the end of a recovered log. Up to 3.6, Kafka deletes their folders. */
@@ -90,8 +94,7 @@ final class MetadataChecks {
             || analysis.neighbours().stream().anyMatch(other -> other.last().offset() >= 0);
         return mayBeElsewhere ? Optional.empty()
             : Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "the metadata log is gone "
-            + "or was not copied, and with a new one the broker would rename "
-                + Names.count(held.size(), "partition folder") + " with messages (" + BrokerRows.names(held) + ") to *-stray",
-                KEEP).affecting(held));
+            + "or was not copied, and with a new one the broker would "
+                + StrayFolders.of(analysis, node.id()).fateOf(withMessages(held)), KEEP).affecting(held));
     }
 }

@@ -124,7 +124,7 @@ public final class UpgradeChecks {
             blocks(now, Action.of(Type.FOLLOW_UP,
                 "Choose a release that knows this level. Kafka cannot lower it across a change of its "
                 + "records."));
-        } else if (level > 0 && level < MetadataVersions.LEAST_READ && release.isAtLeast(Release.FOUR)) {
+        } else if (level > 0 && level < MetadataVersions.LEAST_READ && Behaviour.DROPS_OLD_LEVELS.isIn(release)) {
             blocks(now, Action.of(Type.FOLLOW_UP,
                 "Move to Kafka 3.9 first, and raise it there with kafka-features.sh upgrade --metadata 3.9."));
         }
@@ -154,7 +154,7 @@ public final class UpgradeChecks {
         for (NodeSettings node : ClusterSettings.of(analysis).byId().values()) {
             Acceptance.of(node.given(), List.of(release)).refusals().stream()
                 .filter(refusal -> !node.acceptance().refusals().contains(refusal))
-                .filter(refusal -> !release.refuses(refusal.key(), node.given().value(refusal.key()).orElse("")))
+                .filter(refusal -> !isTooSmall(refusal.key(), node.given().value(refusal.key()).orElse("")))
                 .forEach(refusal -> blocks("Kafka " + release + " does not start with the settings of node " + node.id() + ": "
                     + refusal.what(), Action.of(Type.FOLLOW_UP, "Change " + refusal.key() + " on node " + node.id()
                         + " together with the release.")));
@@ -192,12 +192,19 @@ public final class UpgradeChecks {
             default -> "Restart the controllers one by one without their migration and ZooKeeper settings. After that there is "
                 + "no way back to ZooKeeper.";
         });
-        if (asked && release.isAtLeast(Release.FOUR)) {
+        if (asked && !Behaviour.HAS_ZOOKEEPER_MODE.isIn(release)) {
             blocks("Kafka " + release + " cannot start before the migration from ZooKeeper is finalised", next);
         }
         found.add(Problem.ofCluster("N10", migration.isBeforeImport() ? Effect.AT_RISK : Effect.NOTE, "the migration from "
             + "ZooKeeper is " + (migration.phase() == Migration.Phase.DUAL_WRITE ? "in " : "") + MigrationWords.phase(migration)
             + ": " + MigrationWords.progress(migration), next).pressing(next));
+    }
+
+    /** Whether it is a size of segments that earlier releases accepted, and this one refuses. */
+    private boolean isTooSmall(String key, String value) {
+        boolean isChecked = key.equals("segment.bytes") && Behaviour.CHECKS_SMALL_TOPIC_SEGMENTS.isIn(release)
+            || key.equals("log.segment.bytes") && Behaviour.CHECKS_SMALL_SEGMENTS.isIn(release);
+        return isChecked && value.trim().matches("\\+?[0-9]{1,9}") && Integer.parseInt(value.trim()) < Release.LEAST_SEGMENT;
     }
 
     private void settings() {
@@ -206,7 +213,7 @@ public final class UpgradeChecks {
         Map<String, List<String>> dropped = new TreeMap<>();
         end.entities(Kind.CONFIG).forEach(config -> {
             for (int i = 0; i < config.size(); i++) {
-                boolean bad = config.value(i) instanceof Value.Text text && release.refuses(config.attribute(i), text.text());
+                boolean bad = config.value(i) instanceof Value.Text text && isTooSmall(config.attribute(i), text.text());
                 if (bad && config.resource().orElseThrow().isTopic()) {
                     end.topic(config.resource().get().name()).ifPresent(small::add);
                     refused.add(config.attribute(i) + "=" + config.value(i) + " of " + config.name());
@@ -222,7 +229,7 @@ public final class UpgradeChecks {
                     .with(ClusterCommands.set(small, "segment.bytes=" + Release.LEAST_SEGMENT)));
         }
         analysis.settings().forEach((id, file) -> file.values().forEach((key, value) -> {
-            if (release.refuses(key, value)) {
+            if (isTooSmall(key, value)) {
                 blocks("Kafka " + release + " does not start with " + key + "=" + value + " in the settings of node " + id,
                     Action.of(Type.FOLLOW_UP, "Set " + key + "=" + Release.LEAST_SEGMENT + " in its settings."));
             } else if (asked && release.drops(key) && file.form() != ServerSettings.Form.TEXT_LOG) {

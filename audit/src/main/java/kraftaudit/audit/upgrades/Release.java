@@ -36,7 +36,12 @@ public record Release(int major, int minor) {
         return isAtLeast(FOUR) && REMOVED_IN_FOUR.contains(key);
     }
 
-    /** Whether it rejects a value that earlier releases accepted. */
+    /**
+     * Whether it rejects a value that earlier releases accepted.
+     *
+     * @deprecated It knows only the sizes of segments. An audit with a release to upgrade to checks all settings.
+     */
+    @Deprecated
     public boolean refuses(String key, String value) {
         return switch (key) {
             case "segment.bytes" -> isAtLeast(new Release(4, 1)) && isSmall(value);

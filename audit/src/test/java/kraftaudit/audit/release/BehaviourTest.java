@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.upgrades.Release;
+import kraftaudit.reader.settings.Definition;
+import kraftaudit.reader.settings.Definitions;
 import kraftaudit.written.Samples;
 import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Test;
@@ -30,5 +34,24 @@ class BehaviourTest {
     void anUnstableLevelCanBeFromEitherRelease() {
         assertEquals(List.of(new Release(3, 9), Release.FOUR),
             KnownReleases.withHighestLevel(MetadataVersion.IBP_4_0_IV1.featureLevel()));
+    }
+
+    /** The definitions were taken from the jars of each release. */
+    @Test
+    @SuppressWarnings("deprecation")
+    void theTableAgreesWithKafkasDefinitions() {
+        for (Release release : KnownReleases.ALL) {
+            Map<String, Definition> settings = Definitions.settings(release.toString());
+            Optional<Definition> ahead = Optional.ofNullable(settings.get("log.message.timestamp.after.max.ms"));
+            Map<Behaviour, Boolean> defined = Map.of(
+                Behaviour.HAS_ZOOKEEPER_MODE, settings.containsKey("zookeeper.connect"),
+                Behaviour.HAS_DYNAMIC_QUORUM, Definitions.features(release.toString()).containsKey("kraft.version"),
+                Behaviour.DROPS_OLD_LEVELS, Definitions.features(release.toString()).get("metadata.version").min() > 1,
+                Behaviour.LIMITS_FUTURE_TIMESTAMPS, ahead.isPresent(),
+                Behaviour.REFUSES_FUTURE_TIMESTAMPS, ahead.flatMap(Definition::defaultValue).equals(Optional.of("3600000")),
+                Behaviour.CHECKS_SMALL_SEGMENTS, settings.get("log.segment.bytes").has("least=1048576"));
+            defined.forEach((behaviour, has) -> assertEquals(has, behaviour.isIn(release), behaviour + " in " + release));
+            assertEquals(release.refuses("segment.bytes", "100"), Behaviour.CHECKS_SMALL_TOPIC_SEGMENTS.isIn(release));
+        }
     }
 }

@@ -27,6 +27,8 @@ import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.upgrades.Release;
+import kraftaudit.reader.settings.Definitions;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
@@ -35,7 +37,6 @@ import kraftaudit.written.WrittenVoter;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.FeatureVersion;
-import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,8 +73,10 @@ class LevelCasesTest {
                     dependencies.add(new LevelRules.Dependency(feature.featureName(), version.featureLevel(), on, least)));
             }
         }
-        highest.remove(KRaftVersion.FEATURE_NAME);
-        assertEquals(highest, new TreeMap<>(LevelRules.HIGHEST));
+        Map<String, Integer> known = new TreeMap<>();
+        Definitions.features(Release.NEWEST.toString()).forEach((name, levels) -> known.put(name, levels.max()));
+        known.remove(MetadataVersion.FEATURE_NAME);
+        assertEquals(highest, known);
         assertEquals(dependencies, LevelRules.DEPENDENCIES);
     }
 

@@ -1,0 +1,38 @@
+package kraftaudit.audit.start;
+
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.release.Behaviour;
+import kraftaudit.audit.settings.Releases;
+
+/** What the start of a broker does with a folder that the metadata does not assign to it, as far as its release is known. */
+enum StrayFolders {
+    RENAMED, DELETED, MAYBE_DELETED;
+
+    static StrayFolders of(Analysis analysis, int broker) {
+        Releases releases = Releases.of(analysis, broker);
+        if (releases.certainly(Behaviour.DELETES_STRAY_FOLDERS)) {
+            return DELETED;
+        }
+        return releases.possibly(Behaviour.DELETES_STRAY_FOLDERS) ? MAYBE_DELETED : RENAMED;
+    }
+
+    /** What follows "it would", such as {@code rename 2 folders to *-stray}. */
+    String fateOf(String folders) {
+        return switch (this) {
+            case RENAMED -> "rename " + folders + " to *-stray";
+            case DELETED -> "delete " + folders;
+            case MAYBE_DELETED -> "set aside or delete " + folders;
+        };
+    }
+
+    /** A sentence about folders that may still be needed. */
+    String advice() {
+        return switch (this) {
+            case RENAMED -> "Kafka renames such folders to *-stray and keeps them.";
+            case DELETED -> "Its release of Kafka deletes such folders within a minute of the start, so first copy those that "
+                + "you need.";
+            case MAYBE_DELETED -> "Its release of Kafka is unknown and may delete such folders within a minute of the start, so "
+                + "first copy those that you need.";
+        };
+    }
+}
