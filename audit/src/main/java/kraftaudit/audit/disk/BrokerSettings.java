@@ -39,8 +39,7 @@ final class BrokerSettings {
     BrokerSettings(Analysis analysis, NodeCopy node) {
         state = analysis.end();
         this.node = node;
-        printed = analysis.textLogs().nodes().stream().filter(log -> log.nodeId().orElse(-2) == node.id())
-            .flatMap(log -> log.settings().stream()).findFirst();
+        printed = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.settings().stream()).findFirst();
     }
 
     RetentionSettings of(String topic) {

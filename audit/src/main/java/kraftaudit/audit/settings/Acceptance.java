@@ -23,11 +23,16 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
 
     /** @param releases those that the node may run; at least one */
     public static Acceptance of(ServerSettings settings, List<Release> releases) {
-        if (settings.form() == ServerSettings.Form.TEXT_LOG) {
+        return of(Values.of(settings, releases));
+    }
+
+    /** @param readings the same settings as each possible release reads them */
+    static Acceptance of(List<Values> readings) {
+        if (readings.get(0).isPrinted()) {
             // Kafka prints its settings once it has accepted them, but a part of them is not kept.
             return new Acceptance(List.of(), List.of(new Doubt(Doubt.Kind.LEFT_OUT, "")));
         }
-        List<Acceptance> each = releases.stream().map(release -> of(new Values(settings, release))).toList();
+        List<Acceptance> each = readings.stream().map(values -> of(values)).toList();
         List<Doubt> doubts = each.stream().flatMap(one -> one.doubts.stream()).toList();
         if (each.stream().anyMatch(one -> one.refusals.isEmpty())) {
             Stream<Doubt> disputed = each.stream().flatMap(one -> one.refusals.stream())

@@ -17,8 +17,8 @@ public final class NodeSettings {
         this.id = id;
         this.given = given;
         this.releases = releases;
-        acceptance = Acceptance.of(given, releases.possible());
-        readings = releases.possible().stream().map(release -> new Values(given, release)).toList();
+        readings = Values.of(given, releases.possible());
+        acceptance = Acceptance.of(readings);
     }
 
     public static NodeSettings of(int id, ServerSettings given, Releases releases) {

@@ -14,7 +14,6 @@ import kraftaudit.audit.release.KnownReleases;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.settings.Definitions;
-import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -45,7 +44,7 @@ public record Releases(List<Release> possible) {
 
     /** From the node's text log and its registration, or else all that could run it. */
     public static Releases of(Analysis analysis, int node) {
-        List<Release> shown = Stream.concat(logs(analysis).filter(log -> log.nodeId().orElse(-1) == node)
+        List<Release> shown = Stream.concat(analysis.textLogs().ofNode(node).stream()
             .flatMap(log -> log.release().flatMap(Releases::printed).stream()), registered(analysis, node)).toList();
         if (!shown.isEmpty()) {
             return new Releases(ALL.stream().filter(shown::contains).toList());
@@ -63,10 +62,6 @@ public record Releases(List<Release> possible) {
         List<Release> able = ALL.stream().filter(release -> !hasDirectoryId || Behaviour.HAS_DIRECTORY_IDS.isIn(release))
             .filter(release -> unsupported(release, levels).isEmpty()).toList();
         return new Releases(able.isEmpty() ? List.of(Release.NEWEST) : able);
-    }
-
-    private static Stream<NodeLog> logs(Analysis analysis) {
-        return analysis.textLogs().nodes().stream();
     }
 
     /** Empty for a release before 3.3. */
@@ -118,7 +113,7 @@ public record Releases(List<Release> possible) {
 
     /** Whether the cluster runs a distribution of Confluent, whose tools have no {@code .sh} in their names. */
     public static boolean isConfluent(Analysis analysis) {
-        return isConfluentServer(analysis) || logs(analysis).flatMap(log -> log.release().stream())
+        return isConfluentServer(analysis) || analysis.textLogs().nodes().stream().flatMap(log -> log.release().stream())
             .anyMatch(Releases::isConfluents);
     }
 

@@ -20,10 +20,15 @@ final class Values {
     private final Release release;
     private final Map<String, Definition> definitions;
 
-    Values(ServerSettings settings, Release release) {
+    private Values(ServerSettings settings, Release release) {
         this.settings = settings;
         this.release = release;
         definitions = Definitions.settings(release.toString());
+    }
+
+    /** One for each release, in their order. */
+    static List<Values> of(ServerSettings settings, List<Release> releases) {
+        return releases.stream().map(release -> new Values(settings, release)).toList();
     }
 
     /** Ends a check before its conclusion: with a refusal, a doubt, or neither if another check reports the cause. */

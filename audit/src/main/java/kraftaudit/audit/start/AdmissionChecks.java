@@ -68,8 +68,7 @@ final class AdmissionChecks {
 
     /** Only a text log can show such a release: the controller raises no level beyond what the registrations support. */
     private void features() {
-        boolean inLog = analysis.textLogs().nodes().stream()
-            .anyMatch(log -> log.nodeId().orElse(-1) == node.id() && log.release().isPresent());
+        boolean inLog = analysis.textLogs().ofNode(node.id()).stream().anyMatch(log -> log.release().isPresent());
         boolean levelsAreKnown = inLog && Releases.unsupported(Release.NEWEST, levels).isEmpty();
         if (!levelsAreKnown || SettingsChecks.seemsToRun(analysis, node)) {
             return;

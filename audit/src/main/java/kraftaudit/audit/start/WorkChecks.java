@@ -9,6 +9,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
@@ -29,13 +30,17 @@ final class WorkChecks {
     private final List<Problem> found = new ArrayList<>();
 
     /** Kafka creates such a topic at its first use, and only with as many brokers as its replication factor. */
-    private record InternalTopic(String name, String prefix, String users, boolean isAlwaysNeeded) {
+    private record InternalTopic(String name, String prefix, String users) {
+        String factor() {
+            return prefix + "replication.factor";
+        }
     }
 
-    private static final List<InternalTopic> INTERNAL = List.of(
-        new InternalTopic("__consumer_offsets", "offsets.topic.", "consumer group", true),
-        new InternalTopic("__transaction_state", "transaction.state.log.", "transaction", false),
-        new InternalTopic("__share_group_state", "share.coordinator.state.topic.", "share group", false));
+    private static final InternalTopic OFFSETS = new InternalTopic("__consumer_offsets", "offsets.topic.", "consumer group");
+    private static final InternalTopic TRANSACTIONS = new InternalTopic("__transaction_state", "transaction.state.log.",
+        "transaction");
+    private static final InternalTopic SHARES = new InternalTopic("__share_group_state", "share.coordinator.state.topic.",
+        "share group");
 
     private WorkChecks(Analysis analysis) {
         this.analysis = analysis;
@@ -45,7 +50,10 @@ final class WorkChecks {
     static List<Problem> of(Analysis analysis) {
         WorkChecks checks = new WorkChecks(analysis);
         if (checks.knowsBrokers()) {
-            INTERNAL.forEach(checks::internalTopic);
+            checks.internalTopic(OFFSETS, Effect.AT_RISK);
+            // Many clusters never use transactions or share groups.
+            checks.internalTopic(TRANSACTIONS, checks.hasRefusedTransactions() ? Effect.AT_RISK : Effect.NOTE);
+            checks.internalTopic(SHARES, Effect.NOTE);
             checks.newTopics();
         }
         checks.heartbeats();
@@ -88,17 +96,32 @@ final class WorkChecks {
         return (analysis.last().offset() < 0 ? "the capture has " : "the cluster has ") + brokers();
     }
 
-    private void internalTopic(InternalTopic topic) {
-        String key = topic.prefix() + "replication.factor";
+    /** The brokers that ask for more replicas than there are brokers; none if the topic exists. */
+    private List<NodeSettings> askingTooMuch(InternalTopic topic) {
+        if (analysis.end().flatMap(end -> end.topic(topic.name())).isPresent()) {
+            return List.of();
+        }
         long brokers = brokers();
-        List<NodeSettings> asking = where(settings.brokers(), node -> node.number(key).orElse(0L) > brokers);
-        if (analysis.end().flatMap(end -> end.topic(topic.name())).isPresent() || asking.isEmpty()) {
+        return where(settings.brokers(), node -> node.number(topic.factor()).orElse(0L) > brokers);
+    }
+
+    /** The message in a text log is about one of two topics, so it is about transactions if the other can be created. */
+    private boolean hasRefusedTransactions() {
+        return askingTooMuch(OFFSETS).isEmpty() && LogTrouble.of(analysis.textLogs()).stream()
+            .filter(trouble -> trouble.kind() == LogTrouble.Kind.BLOCKED).flatMap(trouble -> trouble.events().stream())
+            .anyMatch(event -> event.is("INTERNAL_TOPIC_NOT_CREATED"));
+    }
+
+    private void internalTopic(InternalTopic topic, Effect effect) {
+        List<NodeSettings> asking = askingTooMuch(topic);
+        if (asking.isEmpty()) {
             return;
         }
+        String key = topic.factor();
+        long brokers = brokers();
         String minIsr = topic.prefix() + "min.isr";
         boolean lowersMinIsr = asking.stream().anyMatch(node -> node.number(minIsr).orElse(0L) > brokers);
-        // Many clusters never use transactions or share groups.
-        add(topic.isAlwaysNeeded() ? Effect.AT_RISK : Effect.NOTE, asking, "no " + topic.users() + " can work, because "
+        add(effect, asking, "no " + topic.users() + " can work, because "
             + topic.name() + " needs " + asking.get(0).number(key).orElseThrow() + " brokers and " + brokersWords(),
             "Add brokers, or set " + key + "=" + brokers + (lowersMinIsr ? " and " + minIsr + "=" + brokers : "")
                 + " and restart.");

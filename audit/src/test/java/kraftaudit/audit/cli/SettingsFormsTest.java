@@ -225,7 +225,8 @@ class SettingsFormsTest {
         Path other = write("other/.env", "POSTGRES_DB=shop\n").getParent();
         Ran ran = Ran.run("audit", other.toString());
         assertEquals(ExitCode.INPUT, ran.code());
-        assertEquals("Nothing was audited, because no log directory, text log or setting of Kafka was found.", ran.flat().strip());
+        assertEquals("Nothing was audited, because no log directory, text log or setting of Kafka was found.",
+            ran.flat().strip());
     }
 
     @ParameterizedTest

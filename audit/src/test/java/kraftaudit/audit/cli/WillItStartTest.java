@@ -76,6 +76,35 @@ class WillItStartTest {
         assertTrue(rules.get(0).contains("H10"), diagnoses.toString());
     }
 
+    @Test
+    void transactionsThatFailInTheTextLogMakeOneDiagnosisWithTheirSetting() throws IOException {
+        Path capture = copy("offsets-rf-3");
+        append(capture.resolve("node1/server.properties"), "offsets.topic.replication.factor=1");
+        Path log = capture.resolve("node1/logs/server.log");
+        Files.writeString(log, Files.readString(log).replace("__consumer_offsets", "__transaction_state"));
+        String json = Ran.run("audit", "--format=json", capture.toString()).out();
+        String rules = new ObjectMapper().readTree(json).path("diagnoses").path(0).path("rules").toString();
+        assertTrue(rules.contains("H10") && rules.contains("N15"), rules);
+        assertTrue(audit(capture).contains("set transaction.state.log.replication.factor=1"), audit(capture));
+        assertFalse(audit(without(capture, "logs")).contains("transaction.state.log"));
+    }
+
+    /** Kafka 3.6 deletes a stray folder (ReplicaManager.deleteStrayReplicas), and later releases rename it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "stray-3.6.2 | keep-0 | nothing | it would delete 1 partition folder with messages (keep-0)",
+        "stray-3.6.2 | keep-0 | __cluster_metadata-0 | would set aside or delete",
+        "rollback-features | '' | __cluster_metadata-0 | to *-stray"})
+    void whatHappensToAStrayFolderDependsOnTheRelease(String name, String unknown, String removed, String words)
+        throws IOException {
+        Path capture = without(copy(name), removed);
+        if (!unknown.isEmpty()) {
+            Files.writeString(capture.resolve("node1/data/" + unknown + "/partition.metadata"),
+                "version: 0\ntopic_id: c29tZSBvdGhlciB0b3BpYw");
+        }
+        assertTrue(audit(capture).contains(words), audit(capture));
+    }
+
     /** Node 1 is the controller, and 11 and 12 are brokers. A semicolon separates the lines that are added. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {

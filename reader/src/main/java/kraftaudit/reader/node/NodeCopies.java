@@ -37,8 +37,8 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
             .forEach(place -> disks.add(new Disk(place, Optional.empty(),
                 others.stream().filter(file -> Disk.parent(file.name()).equals(place)).toList())));
         disks.sort(Comparator.comparing((Disk disk) -> !disk.hasMetadataLog()).thenComparing(Disk::label));
-        List<CapturedFile> seen = Stream.concat(others.stream(), scans.stream().flatMap(scan -> scan.directory().files().stream()))
-            .toList();
+        List<CapturedFile> seen = Stream.concat(others.stream(),
+            scans.stream().flatMap(scan -> scan.directory().files().stream())).toList();
         List<FileReading<ServerSettings>> files = SettingsFiles.read(seen).stream().filter(NodeCopies::isAboutKafka).toList();
         List<String> examples = files.stream().filter(file -> isExample(file, disks)).map(file -> file.file().name()).toList();
         List<FileReading<ServerSettings>> settings = SettingsFiles.joinedByPlace(

@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Kafka's definitions of settings and features. A release is named by its major and minor number, such as {@code 3.9}. */
 public final class Definitions {
@@ -34,6 +36,7 @@ public final class Definitions {
     /** Read at the first use: most audits need no settings. */
     private static final class Settings {
         static final List<Row<Definition>> ROWS = new ArrayList<>();
+        static final Map<String, SortedMap<String, Definition>> BY_RELEASE = new ConcurrentHashMap<>();
 
         static {
             for (String[] cells : lines("settings.tsv")) {
@@ -62,7 +65,7 @@ public final class Definitions {
 
     /** The settings of a release, by name; none if the release is not covered. */
     public static SortedMap<String, Definition> settings(String release) {
-        return of(Settings.ROWS, release);
+        return Settings.BY_RELEASE.computeIfAbsent(release, name -> of(Settings.ROWS, name));
     }
 
     /** The levels that a release supports of each of its features, without the unstable ones. */

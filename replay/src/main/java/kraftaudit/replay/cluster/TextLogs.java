@@ -37,6 +37,11 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
         return nodes.stream().filter(node -> node.clusterId().filter(cluster.clusterIds()::contains).isPresent()).toList();
     }
 
+    /** The logs that name a node id, of whichever cluster. */
+    public List<NodeLog> ofNode(int nodeId) {
+        return nodes.stream().filter(node -> node.nodeId().equals(OptionalInt.of(nodeId))).toList();
+    }
+
     /** The log of one node, if it names the id of the cluster. */
     public Optional<NodeLog> of(CaptureHistory cluster, int nodeId) {
         return of(cluster).stream().filter(node -> node.nodeId().equals(OptionalInt.of(nodeId))).findFirst();
