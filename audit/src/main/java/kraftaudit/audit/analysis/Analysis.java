@@ -23,6 +23,7 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.settings.SettingsUse;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.AclHistory;
@@ -185,9 +186,10 @@ public final class Analysis {
         return nodes.notOwn();
     }
 
-    /** The settings files that were seen and not used, as a noun phrase for each reason. */
-    public List<String> unusedSettings() {
-        return nodes.unusedSettings();
+    /** Which settings files of the whole capture are used. */
+    @SuppressWarnings("exports")
+    public SettingsUse settingsUse() {
+        return nodes.settingsUse();
     }
 
     /** What the text logs of the cluster's nodes say. */

@@ -71,7 +71,7 @@ public final class Sources {
     }
 
     private Examined settings() {
-        List<String> limits = new ArrayList<>(analysis.unusedSettings());
+        List<String> limits = new ArrayList<>(UnusedSettings.of(analysis));
         ClusterSettings.of(analysis).doubts().forEach((what, ids) -> limits.add(what + " (" + Names.nodes("node", ids) + ")"));
         boolean allFiles = nodes.all().stream().map(analysis.settings()::get)
             .allMatch(settings -> settings != null && settings.form() != ServerSettings.Form.TEXT_LOG);

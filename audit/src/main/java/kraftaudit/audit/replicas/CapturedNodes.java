@@ -23,6 +23,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.reader.settings.SettingsUse;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
@@ -34,7 +35,6 @@ public final class CapturedNodes {
     private final Function<CaptureHistory, TextLogs> textLogs;
     private final Map<CaptureHistory, Map<Integer, ServerSettings>> printed = new IdentityHashMap<>();
     private NodeCopies found;
-    private List<String> unused;
 
     /** @param others the files outside the clusters' directories */
     public CapturedNodes(List<CaptureHistory> clusters, List<CapturedFile> others) {
@@ -125,16 +125,12 @@ public final class CapturedNodes {
         return found().notOwn();
     }
 
-    /** The settings files that were seen and not used, as a noun phrase for each reason. */
-    public synchronized List<String> unusedSettings() {
-        if (unused == null) {
-            List<CapturedFile> files = Stream.concat(others.stream(), clusters.stream().flatMap(CapturedNodes::scans)
-                .flatMap(scan -> scan.directory().files().stream())).toList();
-            Set<String> used = clusters.stream().flatMap(this::usedFiles).flatMap(file -> names(file).stream())
-                .collect(Collectors.toSet());
-            unused = List.copyOf(new UnusedSettings(files, found(), used).words());
-        }
-        return unused;
+    /** Which settings files are used, in any of the clusters. */
+    @SuppressWarnings("exports")
+    public SettingsUse settingsUse() {
+        List<CapturedFile> files = Stream.concat(others.stream(), clusters.stream().flatMap(CapturedNodes::scans)
+            .flatMap(scan -> scan.directory().files().stream())).toList();
+        return new SettingsUse(files, names(clusters.stream().flatMap(this::usedFiles)), names(found().loose().stream()));
     }
 
     /** Those whose values count, and the unreadable ones, which are findings. */
@@ -144,8 +140,12 @@ public final class CapturedNodes {
             .filter(file -> file.value().map(inUse::contains).orElse(true));
     }
 
+    private static Set<String> names(Stream<FileReading<ServerSettings>> files) {
+        return files.flatMap(file -> names(file).stream()).collect(Collectors.toSet());
+    }
+
     /** The name of a file, and that of the variables which lie over it. */
-    static List<String> names(FileReading<ServerSettings> file) {
+    private static List<String> names(FileReading<ServerSettings> file) {
         Stream<String> ofVariables = file.value().stream().flatMap(settings -> settings.overriddenIn().values().stream());
         return Stream.concat(Stream.of(file.file().name()), ofVariables).distinct().toList();
     }

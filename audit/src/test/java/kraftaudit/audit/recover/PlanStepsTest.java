@@ -205,13 +205,14 @@ final class PlanStepsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data2", "node.id=12\nlog.dirs=@/data1,\\\n  @/data2",
-        "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2"})
+        "node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data1", "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2"})
     void settingsAreReadAsKafkaReadsThem(String settings) throws Exception {
         recover("reformatted-1-one-copy-left", "1");
         Map<String, String> node = node(12, "node12/data1");
         Files.writeString(Path.of(node.get("CONFIG")), settings.replace("@", folder + "/the nodes/node12"));
         works(node, "mv 'the nodes'/node12/data1/solo-1.*-stray 'the nodes/node12/data2/'\n" + command(REJOIN));
         assertTrue(Files.isDirectory(folder.resolve("the nodes/node12/data2/solo-1")));
+        works(node, "! ls -d 'the nodes'/node12/data?/solo-1.*-stray");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package kraftaudit.audit.replicas;
+package kraftaudit.audit.diagnosis;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -18,16 +19,20 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
+import kraftaudit.reader.settings.SettingsUse;
 
 /** The settings files that were seen and not used. It starts from all files, so that none can be left out silently. */
 final class UnusedSettings {
     private static final int MOST_NAMES = 6;
 
     private final List<CapturedFile> seen;
-    private final NodeCopies found;
-    private final Set<String> used;
+    private final SettingsUse use;
+    private final List<String> notOwn;
     /** What the used files say, each on its own. A further file that says the same adds nothing. */
     private final Set<Map<String, String>> examined;
+
+    private record Words(List<String> phrases) {
+    }
 
     private enum Reason {
         NOT_OWN("which is probably not the file that the node uses", "which are probably not the files that the nodes use"),
@@ -46,16 +51,17 @@ final class UnusedSettings {
         }
     }
 
-    /**
-     * @param files all files of the capture
-     * @param used  the names of those whose settings are examined, or that a finding reports as unreadable
-     */
-    UnusedSettings(List<CapturedFile> files, NodeCopies found, Set<String> used) {
-        this.found = found;
-        this.used = used;
-        seen = files.stream().filter(UnusedSettings::maySetSomething).toList();
-        examined = seen.stream().filter(file -> used.contains(file.name())).map(IdentityFiles::settings)
+    private UnusedSettings(Analysis analysis) {
+        use = analysis.settingsUse();
+        notOwn = analysis.settingsOfOthers();
+        seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
+        examined = seen.stream().filter(file -> use.used().contains(file.name())).map(IdentityFiles::settings)
             .flatMap(file -> file.value().stream()).map(ServerSettings::values).collect(Collectors.toSet());
+    }
+
+    /** A noun phrase for each reason, with the names of the files. */
+    static List<String> of(Analysis analysis) {
+        return analysis.derived(Words.class, self -> new Words(new UnusedSettings(self).words())).phrases();
     }
 
     private static boolean maySetSomething(CapturedFile file) {
@@ -68,11 +74,10 @@ final class UnusedSettings {
         };
     }
 
-    /** A noun phrase for each reason, with the names of the files. */
-    List<String> words() {
+    private List<String> words() {
         Map<Reason, List<String>> names = new EnumMap<>(Reason.class);
         for (CapturedFile file : seen) {
-            if (!used.contains(file.name())) {
+            if (!use.used().contains(file.name())) {
                 reason(file).ifPresent(reason -> names.computeIfAbsent(reason, any -> new ArrayList<>()).add(file.name()));
             }
         }
@@ -90,7 +95,7 @@ final class UnusedSettings {
 
     /** Empty if nothing is lost with the file. */
     private Optional<Reason> reason(CapturedFile file) {
-        if (found.notOwn().contains(file.name())) {
+        if (notOwn.contains(file.name())) {
             return Optional.of(Reason.NOT_OWN);
         }
         if (file.kind() == FileKind.SYMBOLIC_LINK) {
@@ -106,8 +111,7 @@ final class UnusedSettings {
         if (!NodeCopies.isAboutKafka(reading) || examined.contains(reading.value().get().values())) {
             return Optional.empty();
         }
-        boolean hasNoOwner = file.kind() == FileKind.FOREIGN
-            || found.loose().stream().anyMatch(loose -> CapturedNodes.names(loose).contains(file.name()));
+        boolean hasNoOwner = file.kind() == FileKind.FOREIGN || use.withoutOwner().contains(file.name());
         return Optional.of(hasNoOwner ? Reason.NO_OWNER : Reason.DIFFERS);
     }
 
