@@ -28,11 +28,11 @@ enum StrayFolders {
     /** A sentence about folders that may still be needed. */
     String advice() {
         return switch (this) {
-            case RENAMED -> "Kafka renames such folders to *-stray and keeps them.";
-            case DELETED -> "Its release of Kafka deletes such folders within a minute of the start, so first copy those that "
-                + "you need.";
-            case MAYBE_DELETED -> "Its release of Kafka is unknown and may delete such folders within a minute of the start, so "
-                + "first copy those that you need.";
+            case RENAMED -> "Its release of Kafka keeps a stray folder, and renames it to *-stray.";
+            case DELETED -> "Its release of Kafka deletes stray folders within a minute of the start, so first copy those "
+                + "that you need.";
+            case MAYBE_DELETED -> "Its release of Kafka is unknown and may delete stray folders within a minute of the start, "
+                + "so first copy those that you need.";
         };
     }
 }
