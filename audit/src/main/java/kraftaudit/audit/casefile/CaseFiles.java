@@ -10,6 +10,7 @@ public final class CaseFiles {
         always("quorum.csv", "The table of page one, with every row."),
         always("diagnoses.csv", "What is wrong, the most urgent first."),
         always("plan.csv", "What to do, in order."),
+        always("fix.sh", "The commands for the steps of the plan before an upgrade."),
         always("coverage.csv", "The times that the copies cover, and those that they do not."),
         always("gaps.csv", "What differs between the two sides of each time that is not covered."),
         always("access-changes.csv", "Every access rule that was added or removed."),

@@ -59,7 +59,7 @@ public final class Diagnoser {
         List<Action> worded = Releases.isConfluent(cluster.analysis()) ? actions.stream().map(Action::forConfluent).toList()
             : actions;
         Plan plan = Plan.of(Nodes.of(cluster.analysis()), worded, cluster.clusterId(), several ? "Cluster " + name + ": " : "",
-            steps.size() + 1);
+            steps.size() + 1, cluster.analysis().upgrade());
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());
     }

@@ -3,12 +3,14 @@ package kraftaudit.audit.diagnosis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.upgrades.Release;
 
 /**
  * The plan for one cluster.
@@ -22,8 +24,14 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
      * @param prefix stands before the words of each step
      */
     public static Plan of(Nodes nodes, List<Action> wanted, String clusterId, String prefix, int firstNumber) {
+        return of(nodes, wanted, clusterId, prefix, firstNumber, Optional.empty());
+    }
+
+    /** @param upgrade the release that the audit asked about */
+    static Plan of(Nodes nodes, List<Action> wanted, String clusterId, String prefix, int firstNumber,
+        Optional<Release> upgrade) {
         List<Action> actions = Planner.plan(nodes, wanted);
-        StepWords words = new StepWords(nodes, actions, firstNumber);
+        StepWords words = new StepWords(nodes, actions, firstNumber, upgrade);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());
     }
 

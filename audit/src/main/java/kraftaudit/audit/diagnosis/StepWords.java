@@ -3,11 +3,13 @@ package kraftaudit.audit.diagnosis;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Script;
+import kraftaudit.audit.upgrades.Release;
 
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */
 final class StepWords {
@@ -18,11 +20,13 @@ final class StepWords {
     private final List<Action> plan;
     private final int firstNumber;
     private final boolean recovering;
+    private final Optional<Release> upgrade;
 
-    StepWords(Nodes nodes, List<Action> plan, int firstNumber) {
+    StepWords(Nodes nodes, List<Action> plan, int firstNumber, Optional<Release> upgrade) {
         this.nodes = nodes;
         this.plan = plan;
         this.firstNumber = firstNumber;
+        this.upgrade = upgrade;
         recovering = plan.stream().anyMatch(action -> action.type() == Type.PLACE_RECOVERED_LOG);
     }
 
@@ -32,12 +36,20 @@ final class StepWords {
         int number = firstNumber + index;
         List<String> commands = new ArrayList<>(action.commands());
         if (action.type() == Type.WRITE_SCRIPT && !recovering) {
-            commands.addAll(action.tool("partitions", "--output " + FOLDER).commands());
+            commands.addAll(writingScript(action).commands());
         }
         if (!action.tasks().isEmpty()) {
             commands.add(scriptCall(action, number));
         }
         return new PlanStep(number, action.type().name(), clusterId, action.nodes(), (prefix + text(action)).strip(), commands);
+    }
+
+    /** Only an audit for the same release has the steps of an upgrade, and so the same numbers. */
+    private Action writingScript(Action action) {
+        if (upgrade.isPresent()) {
+            return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + FOLDER);
+        }
+        return action.tool("partitions", "--output " + FOLDER);
     }
 
     /** The plan of a recovery has its variables set once, at the beginning. */

@@ -29,6 +29,7 @@ import kraftaudit.audit.FileState;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.Witnessed;
 import kraftaudit.audit.access.AccessChangesCsv;
+import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.casefile.ClusterCase;
@@ -210,6 +211,9 @@ public final class CompliancePackage {
         Triage triage = Answers.of(report).triage();
         outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, csvRaw));
         outputs.put("plan.csv", TriageTables.planCsv(triage, csvRaw));
+        if (capture.analyses().stream().anyMatch(analysis -> analysis.upgrade().isPresent())) {
+            triage.script().ifPresent(script -> outputs.put(Script.NAME, script));
+        }
         outputs.put("coverage.csv", period.coverage());
         outputs.put("outcomes.csv", AuditCsv.render(report, csvRaw));
         outputs.put("findings.csv", AuditCsv.findings(report, csvRaw));

@@ -46,6 +46,15 @@ class FixScriptTest {
     }
 
     @Test
+    void thePlanOfAnUpgradeWritesAScriptWithItsOwnSteps() throws Exception {
+        String capture = Captures.folder("ghost-broker").toString();
+        String plan = Ran.run("audit", "--upgrade-to=4.4", capture).flat();
+        assertTrue(plan.contains(" audit " + capture + " --upgrade-to 4.4 --output fix") && plan.contains("fix.sh 2"), plan);
+        Ran.run("audit", capture, "--upgrade-to", "4.4", "--output", folder.resolve("upgrade").toString());
+        assertTrue(Files.readString(folder.resolve("upgrade/fix.sh")).matches("(?s).*step_2_part_1\\(\\) \\{[^}]*unregister.*"));
+    }
+
+    @Test
     void aDryRunChangesNothing() throws Exception {
         long before = Files.size(segment(3));
         assertTrue(fix(2, "--dry-run " + EXPORT).contains("would run"));

@@ -229,13 +229,7 @@ final class StartCampaign {
         produce(topics.keySet());
         if (upgrades) {
             cluster.stop(GHOST);
-            List<String> blocks = Pattern.compile("(?ms)^ *\\( set -eu.*?^ *\\)$")
-                .matcher(product("audit", "--upgrade-to=4.4", work.toString())).results().map(block -> block.group()).toList();
-            check(blocks.size() == 2, "segment.bytes and a broker that is gone block the upgrade");
-            for (String block : blocks) {
-                RealCluster.Result done = paste(10, block);
-                check(done.code() == 0, "followed: " + done.output().strip());
-            }
+            prepareUpgrade();
         }
         for (Way way : Disturbances.FATAL) {
             cluster.run(way.replicas().get(0), "kill this-node");
@@ -247,6 +241,22 @@ final class StartCampaign {
         cluster.stop(13);
         JsonNode problems = ask().path("problems");
         check(problems.isEmpty(), "no alarm after orderly stops " + problems.findValuesAsText("message"));
+    }
+
+    private void prepareUpgrade() throws Exception {
+        Path script = work.resolveSibling("upgrade");
+        product("audit", "--upgrade-to=4.4", "--output=" + script, work.toString());
+        List<String> calls = new ArrayList<>();
+        for (JsonNode step : new ObjectMapper().readTree(script.resolve("report.json").toFile()).path("plan")) {
+            if (step.path("commands").toString().contains("fix.sh")) {
+                calls.add("sh " + script.resolve("fix.sh") + " " + step.path("number").asInt());
+            }
+        }
+        check(calls.size() == 2, "segment.bytes and a broker that is gone block the upgrade");
+        for (String call : calls) {
+            RealCluster.Result done = paste(10, call);
+            check(done.code() == 0, "followed: " + done.output().strip());
+        }
     }
 
     private void refusals() throws Exception {
