@@ -86,7 +86,7 @@ final class PartitionsCommand extends CaptureCommand {
         Answers answers = Answers.of(report);
         if (folder.isPresent()) {
             try (OutputFolder writing = OutputFolder.openNew(folder.get(), input().paths())) {
-                writing.write("PLAN.md", TriageText.markdown(answers));
+                writing.write("PLAN.md", TriageText.markdown(answers, NextCommand.paths(List.of(), readingOptions())));
                 if (answers.triage().script().isPresent()) {
                     writing.write(Script.NAME, answers.triage().script().get());
                 }

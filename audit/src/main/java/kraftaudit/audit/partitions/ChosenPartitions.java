@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.MigrationWords;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.node.PartitionFolder;
 
 /** The partitions of one cluster that a filter chooses, each with all its replicas. */
 public record ChosenPartitions(Analysis analysis, List<Outlook> partitions) {
@@ -29,11 +32,19 @@ public record ChosenPartitions(Analysis analysis, List<Outlook> partitions) {
             sentences.add("Partition folders were not examined: none is in the capture. Give the brokers' whole log directories, "
                 + "or the archives of `kraft-audit collect`.");
         }
-        if (partitions.stream().flatMap(outlook -> outlook.replicas().stream()).anyMatch(replica -> !replica.log().exact())) {
-            sentences.add("Without the batch headers, as after `collect`, a folder's last epoch and end are lower "
-                + "bounds: the best "
-                + "replica is only the likely one, and lost messages cannot be counted. Run this on the log directories "
+        List<PartitionFolder> inexact = partitions.stream().flatMap(outlook -> outlook.replicas().stream())
+            .flatMap(replica -> replica.folder().stream()).filter(folder -> !folder.log().exact()).toList();
+        List<String> copied = inexact.stream().filter(folder -> folder.file().kind() != FileKind.PARTITION_LISTING)
+            .map(folder -> folder.name().partition()).distinct().toList();
+        if (inexact.stream().anyMatch(folder -> folder.file().kind() == FileKind.PARTITION_LISTING)) {
+            sentences.add("Without the batch headers, as after `collect`, a folder's last epoch and end are lower bounds: the "
+                + "best replica is only the likely one, and lost messages cannot be counted. Run this on the log directories "
                 + "for that.");
+        }
+        if (!copied.isEmpty()) {
+            sentences.add("In " + English.count(copied.size(), "partition") + ", such as " + copied.get(0) + ", the last segment "
+                + "is missing, damaged or in a format from before Kafka 0.11. Its end is then only a lower bound, and lost "
+                + "messages cannot be counted.");
         }
         analysis.migration().filter(Migration::isBeforeImport).ifPresent(one -> sentences.add(MigrationWords.STILL_IN_ZOOKEEPER));
         return sentences;

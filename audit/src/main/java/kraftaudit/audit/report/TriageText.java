@@ -119,6 +119,11 @@ public final class TriageText {
 
     /** The diagnoses that ask for action and the plan, as Markdown that also reads well as plain text. */
     public static String markdown(Answers answers) {
+        return markdown(answers, NextCommand.COPIES);
+    }
+
+    /** @param paths {@link NextCommand#COPIES} and the options with which they were read, quoted for a shell */
+    public static String markdown(Answers answers, String paths) {
         StringBuilder text = new StringBuilder("# What to do\n\n");
         List<Diagnosis> pressing = answers.triage().diagnoses().stream().filter(one -> one.urgency().isPressing()).toList();
         if (pressing.isEmpty()) {
@@ -127,6 +132,9 @@ public final class TriageText {
         pressing.forEach(one -> paragraph(text, "**" + one.urgency().label() + "** ", one.summary() + " " + one.cause()));
         if (answers.triage().script().isPresent()) {
             text.append("""
+                The script is already in this folder, so the step that writes it is done. `COPIES` stands for the
+                copies that were audited.
+
                 Run each command on the nodes that its step names, in the folder above `fix`. Set `OLD` to a folder
                 outside the log directories, best on the same disk: what is replaced goes there. Steps with Kafka's
                 tools need `KAFKA`, its installation. If the script prints STOPPED, do not go on.
@@ -135,7 +143,9 @@ public final class TriageText {
         }
         for (PlanStep step : answers.triage().plan()) {
             paragraph(text, "**" + step.number() + ".** ", step.text());
-            step.commands().forEach(command -> text.append("    ").append(Quote.visible(command)).append("\n\n"));
+            for (String command : step.commands()) {
+                text.append("    ").append(Quote.visible(NextCommand.filled(command, paths))).append("\n\n");
+            }
         }
         return text.toString().stripTrailing() + "\n";
     }

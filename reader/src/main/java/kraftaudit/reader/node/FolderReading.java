@@ -161,11 +161,15 @@ final class FolderReading {
                 tail = Optional.of(new PartitionFolder.Tail(base, headers.length()));
             }
             headers.skipTowards(Long.MAX_VALUE);
+            long reached = base;
             for (Optional<SegmentHeaders.Header> next = headers.next(); next.isPresent(); next = headers.next()) {
-                end = Math.max(end, next.get().end());
+                reached = next.get().end();
                 lastEpoch = next.get().epoch();
                 found = true;
             }
+            // Messages from before Kafka 0.11 are not counted, but where one begins, the log has at least one more.
+            boolean oldFormat = !headers.isAtEnd() && headers.flaw().isEmpty();
+            end = Math.max(end, oldFormat ? reached + 1 : reached);
             boolean torn = headers.flaw().equals(Optional.of(SegmentHeaders.Flaw.TORN));
             // A crash or a copy can catch a write halfway. Kafka cuts that off.
             boolean halfWritten = !clean && torn;
