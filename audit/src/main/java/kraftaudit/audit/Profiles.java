@@ -98,7 +98,9 @@ public final class Profiles {
     }
 
     static boolean isBuiltIn(Profile profile) {
-        return BUILT_IN.stream().anyMatch(builtIn -> builtIn.equals(profile) || builtIn.byChoice().equals(profile));
+        // The first call of a record's equals takes 20 ms, which a small audit would notice.
+        return BUILT_IN.stream().anyMatch(builtIn -> builtIn == profile || builtIn.equals(profile)
+            || builtIn.byChoice().equals(profile));
     }
 
     static Profile asFound(Profile assumed, int apiKey, int firstLevel) {

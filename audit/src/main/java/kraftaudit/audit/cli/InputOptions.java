@@ -58,7 +58,7 @@ final class InputOptions {
         preprocessor = StoppedNodes.OnlyIds.class, converter = StoppedNodes.Converter.class,
         description = "every node was stopped when it was copied, which makes the proof WHOLE_QUORUM possible; --stopped=1,3 "
             + "says that only these were")
-    private StoppedNodes stopped = StoppedNodes.NONE;
+    private Optional<StoppedNodes> stopped = Optional.empty();
 
     @Option(names = "--log-zone", paramLabel = "[ID=]ZONE", split = ",",
         description = "the time zone of text logs that do not show it, for all nodes or for one: Europe/Berlin, 2=+05:30")
@@ -114,7 +114,8 @@ final class InputOptions {
         } catch (Profiles.BadProfile | IllegalArgumentException bad) {
             throw new WrongUsage("--profile: " + bad.getMessage());
         }
-        return new Pipe.Settings(found, known, new ReplayOptions(stopped.all(), highWatermark, staticVoters, stopped.ids()),
+        StoppedNodes nodes = stopped.orElse(StoppedNodes.NONE);
+        return new Pipe.Settings(found, known, new ReplayOptions(nodes.all(), highWatermark, staticVoters, nodes.ids()),
             jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors()), logZones(), true);
     }
 

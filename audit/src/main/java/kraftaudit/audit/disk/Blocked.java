@@ -26,7 +26,7 @@ public record Blocked(int broker, Disk disk, Obstacle obstacle, boolean ofCompac
             Disks disks = Disks.of(analysis);
             List<Blocked> found = new ArrayList<>();
             long examined = 0;
-            for (NodeCopy node : analysis.nodes()) {
+            for (NodeCopy node : analysis.nodes().stream().filter(NodeCopy::hasFolders).toList()) {
                 BrokerSettings settings = new BrokerSettings(analysis, node);
                 StartTime now = StartTime.ofCapture(analysis, node);
                 for (Disk disk : node.disks()) {

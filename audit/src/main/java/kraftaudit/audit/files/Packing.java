@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.ByteOrderMark;
 import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
@@ -27,6 +29,9 @@ enum Packing {
     static final int HEAD = 1 << 16;
     static final int TAR_BLOCK = 512;
     private static final int TAR_MAGIC_AT = 257;
+    private static final String TAR_MAGIC = "ustar";
+    private static final String FIRST_BYTES = Stream.of(values()).flatMap(packing -> packing.signatures.stream())
+        .map(signature -> signature.substring(0, 1)).collect(Collectors.joining());
 
     private final List<String> signatures;
 
@@ -49,25 +54,44 @@ enum Packing {
     /** Text ends at the first zero byte. A segment begins with one, so no record in it is taken for an archive. */
     static Optional<Start> find(byte[] head) {
         String text = new String(head, StandardCharsets.ISO_8859_1);
-        for (int at = 0; at < head.length && head[at] != 0; at++) {
-            boolean magic = at + TAR_MAGIC_AT < head.length && head[at + TAR_MAGIC_AT] == 'u'
-                && text.startsWith("ustar", at + TAR_MAGIC_AT);
-            // The oldest format of tar has no magic bytes, only a checksum.
-            if ((magic || at == 0) && isTarHeader(head, at)) {
-                return Optional.of(new Start(TAR, at));
-            }
-            if (at == 0 || head[at - 1] == '\n') {
+        int textEnd = text.indexOf(0) < 0 ? text.length() : text.indexOf(0);
+        int tar = firstTarHeader(head, text, textEnd);
+        for (int line = 0; line < tar; line = nextLine(text, line)) {
+            if (FIRST_BYTES.indexOf(text.charAt(line)) >= 0) {
                 for (Packing packing : values()) {
-                    for (String signature : packing.signatures) {
-                        if (text.startsWith(signature, at)) {
-                            return Optional.of(new Start(packing, at));
-                        }
+                    if (packing.beginsAt(text, line)) {
+                        return Optional.of(new Start(packing, line));
                     }
                 }
             }
         }
+        if (tar < textEnd) {
+            return Optional.of(new Start(TAR, tar));
+        }
         boolean damagedTar = text.startsWith("ustar\0", TAR_MAGIC_AT) || text.startsWith("ustar  \0", TAR_MAGIC_AT);
         return damagedTar && head[0] != 0 ? Optional.of(new Start(TAR, 0)) : Optional.empty();
+    }
+
+    /** The position of the first header that begins before an end; that end if there is none. */
+    private static int firstTarHeader(byte[] head, String text, int end) {
+        // The oldest format of tar has no magic bytes, only a checksum.
+        if (isTarHeader(head, 0)) {
+            return 0;
+        }
+        int magic = text.indexOf(TAR_MAGIC, TAR_MAGIC_AT);
+        while (magic >= 0 && magic - TAR_MAGIC_AT < end && !isTarHeader(head, magic - TAR_MAGIC_AT)) {
+            magic = text.indexOf(TAR_MAGIC, magic + 1);
+        }
+        return magic < 0 ? end : Math.min(end, magic - TAR_MAGIC_AT);
+    }
+
+    private static int nextLine(String text, int from) {
+        int end = text.indexOf('\n', from);
+        return end < 0 ? text.length() : end + 1;
+    }
+
+    private boolean beginsAt(String text, int position) {
+        return signatures.stream().anyMatch(signature -> text.startsWith(signature, position));
     }
 
     private static boolean isTarHeader(byte[] head, int at) {

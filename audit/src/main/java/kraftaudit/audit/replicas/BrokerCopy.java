@@ -3,6 +3,7 @@ package kraftaudit.audit.replicas;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
@@ -79,10 +80,17 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
      * the file in a directory that has no partition left, so one that is still in use goes before the others.
      */
     public long notedEnd(String partition) {
-        List<Disk> noting = node.disks().stream().filter(disk -> disk.contents().offsets().highWatermark(partition).isPresent())
-            .toList();
-        boolean inUse = node.disks().size() > 1 && noting.stream().anyMatch(disk -> !disk.contents().folders().isEmpty());
-        return noting.stream().filter(disk -> !inUse || !disk.contents().folders().isEmpty() && !node.isOutsideLogDirs(disk))
-            .mapToLong(disk -> disk.contents().offsets().highWatermark(partition).orElse(0)).max().orElse(0);
+        boolean notedInUse = false;
+        long inUse = 0;
+        long anywhere = 0;
+        for (Disk disk : node.disks()) {
+            OptionalLong noted = disk.contents().offsets().highWatermark(partition);
+            anywhere = Math.max(anywhere, noted.orElse(0));
+            if (node.disks().size() > 1 && noted.isPresent() && !disk.contents().folders().isEmpty()) {
+                notedInUse = true;
+                inUse = Math.max(inUse, node.isOutsideLogDirs(disk) ? 0 : noted.getAsLong());
+            }
+        }
+        return notedInUse ? inUse : anywhere;
     }
 }

@@ -18,6 +18,7 @@ public final class EntryReader {
     private static final int LINES_AT_A_TIME = 64;
 
     private final List<Entry> finished = new ArrayList<>();
+    /** Empty as long as all lines are plain. */
     private final Map<Writer, Stream> streams = new LinkedHashMap<>();
     private Stream current = new Stream(Writer.PLAIN);
     private long number;
@@ -27,7 +28,6 @@ public final class EntryReader {
     private int clientText;
 
     private EntryReader() {
-        streams.put(Writer.PLAIN, current);
     }
 
     /**
@@ -53,6 +53,7 @@ public final class EntryReader {
             failure = Optional.of(unreadable);
         }
         reader.streams.values().forEach(Stream::end);
+        reader.current.end();
         reader.deliver(listener);
         return new Tally(reader.number, reader.notUnderstood, reader.shortened, failure);
     }
@@ -94,6 +95,7 @@ public final class EntryReader {
             wrapped = new Wrapped(Writer.PLAIN, wrapped.stamp(), wrapped.text(), wrapped.partial());
         }
         if (wrapped.writer() != current.writer && !wrapped.writer().equals(current.writer)) {
+            streams.putIfAbsent(current.writer, current);
             if (streams.size() == MOST_WRITERS && !streams.containsKey(wrapped.writer())) {
                 streams.remove(streams.keySet().iterator().next()).end();
             }

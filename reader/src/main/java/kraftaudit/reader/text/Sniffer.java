@@ -34,9 +34,10 @@ public final class Sniffer {
         if (first.length < FIRST_LOOK) {
             return false;
         }
-        byte[] head = Arrays.copyOf(first, SECOND_LOOK);
-        int length = FIRST_LOOK + in.readNBytes(head, FIRST_LOOK, SECOND_LOOK - FIRST_LOOK);
-        return holdsLog(Arrays.copyOf(head, length));
+        byte[] rest = in.readNBytes(SECOND_LOOK - FIRST_LOOK);
+        byte[] head = Arrays.copyOf(first, FIRST_LOOK + rest.length);
+        System.arraycopy(rest, 0, head, FIRST_LOOK, rest.length);
+        return holdsLog(head);
     }
 
     /** A renamed segment can hold messages that are log lines. Its first batch has a magic byte and other control bytes. */
