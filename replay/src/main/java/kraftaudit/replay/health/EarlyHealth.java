@@ -59,7 +59,7 @@ final class EarlyHealth {
                 && change.election() != PartitionChange.Election.NONE && after.eligible().count() > 0;
             int fewest = Math.max(1, after.isrCount() + (dropped && !anew ? 1 : -1));
             if (fewest != before.replicaCount()) {
-                int least = minIsr.highest(state, change.partition().topic(), before);
+                int least = minIsr.highest(state, change.partition(), before);
                 doubt = least == MinIsr.UNKNOWN || fewest < least || unsettled.contains(ConfigResource.ALL_BROKERS)
                     || !unsettled.isEmpty() && unsettled.contains(ConfigResource.topic(change.partition().topic().name()));
             }

@@ -1,7 +1,7 @@
 package kraftaudit.replay.health;
 
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
@@ -23,7 +23,8 @@ final class MinIsr {
     private static final int NOT_SET = -1;
 
     private final IntFunction<OptionalInt> ofFile;
-    private final Map<Entity, Integer> ofTopics = new IdentityHashMap<>(1 << 10);
+    /** By the serial of a topic: its own setting, or null if that has to be looked up. */
+    private Integer[] ofTopics = {};
     private final Map<Integer, Integer> ofLeaders = new HashMap<>();
     private final Map<Integer, Long> uncappedUntil;
     private boolean assumed;
@@ -43,25 +44,27 @@ final class MinIsr {
     }
 
     /** Whether the leader wants more replicas in sync than the partition has. */
-    boolean exceedsReplicas(ClusterState state, Entity topic, PartitionState partition, Origin at) {
+    boolean exceedsReplicas(ClusterState state, Entity entity, PartitionState partition, Origin at) {
         if (partition.replicaCount() <= 0 || uncappedUntil.getOrDefault(partition.leader(), -1L) <= at.offset()) {
             return false;
         }
         // An assumed value of 1 changes no answer here.
         boolean before = assumed;
-        int least = of(state, topic, partition);
+        int least = of(state, entity, partition);
         assumed = before;
         return least > partition.replicaCount();
     }
 
     /** Call it when the setting may have changed anywhere. */
     void forget() {
-        ofTopics.clear();
+        Arrays.fill(ofTopics, null);
         ofLeaders.clear();
     }
 
     void forget(Entity topic) {
-        ofTopics.remove(topic);
+        if (topic.serial() < ofTopics.length) {
+            ofTopics[topic.serial()] = null;
+        }
     }
 
     /** The offset of the last record that changed the setting anywhere. */
@@ -78,8 +81,8 @@ final class MinIsr {
     }
 
     /** The setting, not capped; or {@link #UNKNOWN}. */
-    int of(ClusterState state, Entity topic, PartitionState partition) {
-        int own = ofTopic(state, topic);
+    int of(ClusterState state, Entity entity, PartitionState partition) {
+        int own = ofTopic(state, entity);
         if (own != NOT_SET) {
             return own;
         }
@@ -96,8 +99,8 @@ final class MinIsr {
     }
 
     /** The highest setting that any replica would apply as the leader; or {@link #UNKNOWN}. */
-    int highest(ClusterState state, Entity topic, PartitionState partition) {
-        int own = ofTopic(state, topic);
+    int highest(ClusterState state, Entity entity, PartitionState partition) {
+        int own = ofTopic(state, entity);
         int highest = UNKNOWN;
         for (int i = 0; own == NOT_SET && i < partition.replicaCount(); i++) {
             int one = ofLeader(state, partition.replicas().get(i));
@@ -106,13 +109,16 @@ final class MinIsr {
         return own == NOT_SET ? highest : own;
     }
 
-    private int ofTopic(ClusterState state, Entity topic) {
-        Integer own = ofTopics.get(topic);
-        if (own == null) {
-            own = topic.isNamed() ? number(state.setting(ConfigResource.topic(topic.name()), NAME)) : UNKNOWN;
-            ofTopics.put(topic, own);
+    private int ofTopic(ClusterState state, Entity partition) {
+        int serial = partition.serial();
+        if (serial >= ofTopics.length) {
+            ofTopics = Arrays.copyOf(ofTopics, 2 * serial);
         }
-        return own;
+        if (ofTopics[serial] == null) {
+            Entity topic = partition.topic();
+            ofTopics[serial] = topic.isNamed() ? number(state.setting(ConfigResource.topic(topic.name()), NAME)) : UNKNOWN;
+        }
+        return ofTopics[serial];
     }
 
     private int ofLeader(ClusterState state, int leader) {

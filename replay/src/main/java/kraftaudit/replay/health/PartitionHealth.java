@@ -96,7 +96,7 @@ final class PartitionHealth {
         boolean leaderless = now.leader() == PartitionState.NO_LEADER;
         boolean lacking = inSync >= 0 && inSync != now.replicaCount();
         Origin at = change != null ? change.at() : other.at();
-        boolean tooFew = minIsr.mayBeUncapped() && minIsr.exceedsReplicas(state, partition.topic(), now, at);
+        boolean tooFew = minIsr.mayBeUncapped() && minIsr.exceedsReplicas(state, partition, now, at);
         boolean well = !leaderless && !lacking && !tooFew && !now.isMoving();
         Track track = well ? tracks.remove(partition) : tracks.get(partition);
         if (track == null) {
@@ -107,7 +107,7 @@ final class PartitionHealth {
             tracks.put(partition, track);
         }
         track.lacking = !lacking ? null : track.lacking != null ? track.lacking : at;
-        int least = (lacking || tooFew) && !leaderless ? minIsr.of(state, partition.topic(), now) : MinIsr.UNKNOWN;
+        int least = (lacking || tooFew) && !leaderless ? minIsr.of(state, partition, now) : MinIsr.UNKNOWN;
         Episode.Type type = leaderless ? Episode.Type.OFFLINE
             : tooFew || lacking && isBelow(track, partition, now, least, at) ? Episode.Type.BELOW_MIN_ISR : null;
         if (type != (track.outage == null ? null : track.outage.type())) {

@@ -57,7 +57,7 @@ final class Agreement implements Edit.Sink {
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        NamedEntity topic = state.findTopic(edit);
+        NamedEntity topic = state.findTopic(edit.topic());
         PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.partition());
         if (partition != null && edit.gives(partition.partitionState())) {
             agreed(partition, mix(topic, edit.partition()));

@@ -1,7 +1,6 @@
 package kraftaudit.replay.state;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,10 +27,9 @@ final class Backfill implements Edit.Sink {
     private final ClusterState state;
     private final ClusterState beforeGap;
     private final Origin origin;
-    private final List<DirectoryId> touchedTopics = new ArrayList<>();
-    /** Null after {@link #start}. */
-    private IdTable<PartitionTable<Touches>> partitions = new IdTable<>();
-    private final List<PartitionTable<Touches>> expected = new ArrayList<>(Collections.nCopies(PartitionEdit.AT_ONCE, null));
+    /** Both are emptied by {@link #start}. */
+    private List<Touches> touched = new ArrayList<>();
+    private PartitionIndex<Touches> partitions = new PartitionIndex<>();
     /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
     private int fetched;
     private final Set<Object> created = new HashSet<>();
@@ -47,14 +45,37 @@ final class Backfill implements Edit.Sink {
     private boolean sound = true;
 
     /** What the records did to one partition. */
-    private static final class Touches {
-        private int number;
+    private static final class Touches implements PartitionIndex.Key {
+        private final long topicMost;
+        private final long topicLeast;
+        private final int number;
         private int slots;
         private int changes;
         private int elections;
         private boolean created;
         private boolean offline;
         private Patch others;
+
+        Touches(PartitionEdit edit) {
+            topicMost = edit.topicMost();
+            topicLeast = edit.topicLeast();
+            number = edit.partition();
+        }
+
+        @Override
+        public long topicMost() {
+            return topicMost;
+        }
+
+        @Override
+        public long topicLeast() {
+            return topicLeast;
+        }
+
+        @Override
+        public int partition() {
+            return number;
+        }
     }
 
     /**
@@ -74,22 +95,17 @@ final class Backfill implements Edit.Sink {
     }
 
     @Override
-    public void expect(PartitionEdit[] edits, int from, int count) {
+    public void expect(PartitionEdit[] edits, int count) {
         int read = 0;
         for (int i = 0; i < count; i++) {
-            expected.set(i, edits[from + i].topicIn(partitions));
-        }
-        for (int i = 0; i < count; i++) {
-            Touches touches = expected.get(i) == null ? null : expected.get(i).get(edits[from + i].partition());
-            read += touches == null ? 0 : touches.changes;
+            read += partitions.get(edits[i]) == null ? 0 : 1;
         }
         fetched += read;
     }
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        PartitionTable<Touches> topic = edit.topicIn(partitions);
-        Touches touches = touches(topic != null ? topic : touched(edit.topic()), edit.partition());
+        Touches touches = touches(edit);
         touches.created |= touches.changes == 0 && edit.creates();
         if (source.offset() == nextElection && edit.elects(unfenced) && (source.baseOffset() <= unfencedAt
             || source.offset() - unfencedAt >= EditReader.SPLIT)) {
@@ -124,20 +140,12 @@ final class Backfill implements Edit.Sink {
         }
     }
 
-    private PartitionTable<Touches> touched(DirectoryId topic) {
-        if (partitions.get(topic) == null) {
-            partitions.put(topic, new PartitionTable<>());
-            touchedTopics.add(topic);
-        }
-        return partitions.get(topic);
-    }
-
-    private static Touches touches(PartitionTable<Touches> topic, int number) {
-        Touches touches = topic.get(number);
+    private Touches touches(PartitionEdit edit) {
+        Touches touches = partitions.get(edit);
         if (touches == null) {
-            touches = new Touches();
-            touches.number = number;
-            topic.put(number, touches);
+            touches = new Touches(edit);
+            partitions.put(touches);
+            touched.add(touches);
         }
         return touches;
     }
@@ -191,26 +199,30 @@ final class Backfill implements Edit.Sink {
                 topic.partitions().all().forEach(this::clear);
             }
         }
-        for (DirectoryId id : touchedTopics) {
+        for (Touches touches : touched) {
+            DirectoryId id = new DirectoryId(touches.topicMost, touches.topicLeast);
             if (!created.contains(id)) {
-                NamedEntity topic = state.findOrAdd(Target.byId(Kind.TOPIC, id), Values.UNKNOWN);
-                partitions.get(id).all().forEach(touches -> undo(topic, touches.number, touches));
+                NamedEntity topic = state.findTopic(id);
+                undo(topic != null ? topic : state.add(Target.byId(Kind.TOPIC, id), Values.UNKNOWN), touches.number, touches);
             }
         }
-        partitions = null;
+        touched = List.of();
+        partitions = new PartitionIndex<>();
         return Optional.of(state);
     }
 
     private void clear(PartitionEntity partition) {
         DirectoryId topic = partition.id().orElseThrow();
-        touches(touched(topic), partition.partition()).slots |= CLEARED;
+        PartitionEdit named = new PartitionEdit();
+        named.begin(partition.topicMost(), partition.topicLeast(), partition.partition(), false);
+        touches(named).slots |= CLEARED;
         uncounted.computeIfAbsent(topic, id -> new HashMap<>())
             .put(partition.partition(), partition.partitionState().get(PartitionState.PARTITION_EPOCH));
     }
 
     private void undo(NamedEntity topic, int number, Touches touches) {
         if (touches.created) {
-            topic.partitions().remove(number);
+            state.forgetPartition(topic, number);
             return;
         }
         PartitionEntity partition = topic.partitions().get(number);

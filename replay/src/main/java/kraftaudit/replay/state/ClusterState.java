@@ -17,7 +17,8 @@ public final class ClusterState {
     private long doubtedBelow;
     private final Map<Kind, Map<Object, NamedEntity>> byKey = new EnumMap<>(Kind.class);
     private final Map<String, NamedEntity> topicsByName = new HashMap<>();
-    private final IdTable<NamedEntity> topicsById = new IdTable<>();
+    /** The partitions that records have changed. */
+    private final PartitionIndex<PartitionEntity> recent = new PartitionIndex<>();
     private int added;
     /** All topics in the order of reports; empty if that has to be found out. */
     private List<NamedEntity> topics = List.of();
@@ -151,12 +152,33 @@ public final class ClusterState {
 
     /** The topic, or null. */
     NamedEntity findTopic(DirectoryId id) {
-        return topicsById.get(id);
+        return byKey.get(Kind.TOPIC).get(id);
     }
 
-    /** The topic of a record, or null. */
-    NamedEntity findTopic(PartitionEdit edit) {
-        return edit.topicIn(topicsById);
+    /** The partition of a record, or null. */
+    PartitionEntity findPartition(PartitionEdit edit) {
+        PartitionEntity partition = recent.get(edit);
+        if (partition == null) {
+            NamedEntity topic = findTopic(edit.topic());
+            partition = topic == null ? null : topic.partitions().get(edit.partition());
+            if (partition != null) {
+                recent.put(partition);
+            }
+        }
+        return partition;
+    }
+
+    /** The partition of a record if an earlier record has changed it; otherwise null. */
+    PartitionEntity recentPartition(PartitionEdit edit) {
+        return recent.get(edit);
+    }
+
+    void forgetPartition(NamedEntity topic, int number) {
+        PartitionEntity partition = topic.partitions().get(number);
+        if (partition != null) {
+            recent.remove(partition);
+            topic.partitions().remove(number);
+        }
     }
 
     /** Whether some topic is known only by its id. */
@@ -167,9 +189,11 @@ public final class ClusterState {
     /** Adds an entity without attributes, in place of any that has its key. */
     NamedEntity add(Target target, Values unset) {
         NamedEntity entity = new NamedEntity(target, unset, ++added);
-        byKey.get(target.kind()).put(target.key(), entity);
+        NamedEntity replaced = byKey.get(target.kind()).put(target.key(), entity);
         if (target.kind() == Kind.TOPIC) {
-            topicsById.put(entity.id().orElseThrow(), entity);
+            if (replaced != null) {
+                replaced.partitions().all().forEach(recent::remove);
+            }
             topics = List.of();
             if (target.isNamed()) {
                 topicsByName.put(target.name(), entity);
@@ -187,7 +211,7 @@ public final class ClusterState {
         NamedEntity entity = byKey.get(target.kind()).remove(target.key());
         if (entity != null && target.kind() == Kind.TOPIC) {
             topicsByName.remove(entity.name(), entity);
-            topicsById.remove(entity.id().orElseThrow());
+            entity.partitions().all().forEach(recent::remove);
             topics = List.of();
         }
     }

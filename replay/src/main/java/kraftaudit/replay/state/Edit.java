@@ -10,10 +10,10 @@ record Edit(Target target, RecordTypes.Effect effect, Patch patch) {
         void edit(PartitionEdit edit, Source source);
 
         /**
-         * Some of these edits come next. Fast path only: the partitions of a large cluster do not fit in the
+         * The first of these edits come next. Fast path only: the partitions of a large cluster do not fit in the
          * processor's cache, and it can wait for many reads from memory at once if they are close together.
          */
-        default void expect(PartitionEdit[] edits, int from, int count) {
+        default void expect(PartitionEdit[] edits, int count) {
         }
 
         /** @param known whether the type is known, so that the record is damaged or of a later version */

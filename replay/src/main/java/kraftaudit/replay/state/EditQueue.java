@@ -1,7 +1,6 @@
 package kraftaudit.replay.state;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import kraftaudit.reader.threads.SecondThread;
 
@@ -10,63 +9,18 @@ import kraftaudit.reader.threads.SecondThread;
  * second thread while the next records are read. Fast path only: the sink gets the same edits without it.
  */
 final class EditQueue implements Edit.Sink, AutoCloseable {
-    private static final int GROUP = 1024;
-
     /** Used in turn: one is filled while the others wait. */
-    private final Group[] groups = new Group[SecondThread.MOST_WAITING + 1];
+    private final EditGroup[] groups = new EditGroup[SecondThread.MOST_WAITING + 1];
+    private final PartitionEdit[] unpacked = new PartitionEdit[PartitionEdit.AT_ONCE];
     private int turn;
-    private Group group = new Group();
+    private EditGroup group = new EditGroup();
     private Edit.Sink sink;
     /** Null if the sink works on the caller's thread. */
     private SecondThread second;
 
-    /** @param after how many edits of partitions come before it in its group */
-    private record Other(int after, Consumer<Edit.Sink> call) {
-    }
-
-    private static final class Group {
-        private final PartitionEdit[] partitions = new PartitionEdit[GROUP];
-        private final Source[] sources = new Source[GROUP];
-        private final List<Other> others = new ArrayList<>();
-        private int count;
-
-        void add(PartitionEdit edit, Source source) {
-            if (partitions[count] == null) {
-                partitions[count] = new PartitionEdit();
-                sources[count] = new Source(null);
-            }
-            partitions[count].copy(edit);
-            sources[count].copy(source);
-            count++;
-        }
-
-        void passTo(Edit.Sink sink) {
-            int passed = 0;
-            for (Other other : others) {
-                passPartitions(passed, other.after(), sink);
-                other.call().accept(sink);
-                passed = other.after();
-            }
-            passPartitions(passed, count, sink);
-        }
-
-        private void passPartitions(int from, int to, Edit.Sink sink) {
-            for (int i = from; i < to; i++) {
-                if (i % PartitionEdit.AT_ONCE == 0) {
-                    sink.expect(partitions, i, Math.min(PartitionEdit.AT_ONCE, count - i));
-                }
-                sink.edit(partitions[i], sources[i]);
-            }
-        }
-
-        void clear() {
-            count = 0;
-            others.clear();
-        }
-    }
-
     EditQueue() {
         groups[turn] = group;
+        Arrays.setAll(unpacked, any -> new PartitionEdit());
     }
 
     void useSecondThread() {
@@ -84,7 +38,7 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
         if (second != null) {
             second.finish();
         }
-        group.passTo(sink);
+        group.passTo(sink, unpacked);
     }
 
     @Override
@@ -95,13 +49,13 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
 
     @Override
     public void edit(Edit edit, Source source) {
-        Source kept = new Source(null).copy(source);
+        Source kept = source.copy();
         add(receiver -> receiver.edit(edit, kept));
     }
 
     @Override
     public void unreadable(String type, boolean known, Source source) {
-        Source kept = new Source(null).copy(source);
+        Source kept = source.copy();
         add(receiver -> receiver.unreadable(type, known, kept));
     }
 
@@ -111,22 +65,22 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
     }
 
     private void add(Consumer<Edit.Sink> call) {
-        group.others.add(new Other(group.count, call));
+        group.add(call);
         passIfFull();
     }
 
     private void passIfFull() {
-        if (group.count + group.others.size() < GROUP) {
+        if (!group.isFull()) {
             return;
         }
-        Group full = group;
+        EditGroup full = group;
         Edit.Sink receiver = sink;
         if (second == null) {
-            full.passTo(receiver);
+            full.passTo(receiver, unpacked);
         } else {
-            second.execute(() -> full.passTo(receiver));
+            second.execute(() -> full.passTo(receiver, unpacked));
             turn = (turn + 1) % groups.length;
-            groups[turn] = groups[turn] == null ? new Group() : groups[turn];
+            groups[turn] = groups[turn] == null ? new EditGroup() : groups[turn];
             group = groups[turn];
         }
         group.clear();

@@ -65,6 +65,9 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
         return this;
     }
 
+    /** Its place, from 1, in the order in which its state has met its entities. A partition has the place of its topic. */
+    public abstract int serial();
+
     /** The number of a partition; -1 for all else. */
     public int partition() {
         return -1;

@@ -71,7 +71,8 @@ final class NamedEntity extends Entity {
         return frozen;
     }
 
-    int serial() {
+    @Override
+    public int serial() {
         return serial;
     }
 

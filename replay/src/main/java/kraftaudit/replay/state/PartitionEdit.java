@@ -7,10 +7,16 @@ import kraftaudit.reader.identity.DirectoryId;
 final class PartitionEdit {
     /** How many are announced before they are applied, see {@link Edit.Sink#expect}. */
     static final int AT_ONCE = 64;
+    /** How many numbers, and at most how many objects, {@link #pack} writes. */
+    static final int HEAD = 3;
+    static final int MOST_VALUES = PartitionState.SLOTS + 1;
 
+    private static final int HAS_OTHERS = 1 << PartitionState.SLOTS;
+    private static final int CREATES = HAS_OTHERS << 1;
     private static final Value[] SMALL_NUMBERS = new Value[1 << 12];
 
-    private final Value[] given = new Value[PartitionState.SLOTS];
+    /** Values. Casting one to an interface would read it from memory, which most edits never need to do. */
+    private final Object[] given = new Object[PartitionState.SLOTS];
     /** A bit for each slot that the record sets. */
     private int touched;
     private Patch others;
@@ -29,12 +35,34 @@ final class PartitionEdit {
         others = null;
     }
 
-    /** Becomes equal to another edit. */
-    void copy(PartitionEdit other) {
-        begin(other.topicMost, other.topicLeast, other.partition, other.creates);
-        System.arraycopy(other.given, 0, given, 0, given.length);
-        touched = other.touched;
-        others = other.others;
+    /** Writes itself into two arrays, and returns the next free index of the second. */
+    int pack(long[] heads, int head, Object[] values, int firstValue) {
+        heads[head] = topicMost;
+        heads[head + 1] = topicLeast;
+        heads[head + 2] = (long) partition << 32 | touched | (others == null ? 0 : HAS_OTHERS) | (creates ? CREATES : 0);
+        int next = firstValue;
+        for (int left = touched; left != 0; left &= left - 1) {
+            values[next++] = given[Integer.numberOfTrailingZeros(left)];
+        }
+        if (others != null) {
+            values[next++] = others;
+        }
+        return next;
+    }
+
+    /** Becomes equal to the edit that was packed there, and returns the index after its values. */
+    int unpack(long[] heads, int head, Object[] values, int firstValue) {
+        int flags = (int) heads[head + 2];
+        begin(heads[head], heads[head + 1], (int) (heads[head + 2] >> 32), (flags & CREATES) != 0);
+        touched = flags & HAS_OTHERS - 1;
+        int next = firstValue;
+        for (int left = touched; left != 0; left &= left - 1) {
+            given[Integer.numberOfTrailingZeros(left)] = values[next++];
+        }
+        if ((flags & HAS_OTHERS) != 0) {
+            others = (Patch) values[next++];
+        }
+        return next;
     }
 
     void set(int slot, Value value) {
@@ -55,9 +83,12 @@ final class PartitionEdit {
         return new DirectoryId(topicMost, topicLeast);
     }
 
-    /** What a table has for its topic, or null. */
-    <T> T topicIn(IdTable<T> table) {
-        return table.get(topicMost, topicLeast);
+    long topicMost() {
+        return topicMost;
+    }
+
+    long topicLeast() {
+        return topicLeast;
     }
 
     int partition() {
@@ -87,7 +118,7 @@ final class PartitionEdit {
 
     /** The value of a slot that it {@link #sets}. */
     Value get(int slot) {
-        return given[slot];
+        return (Value) given[slot];
     }
 
     /** The fields without a slot after the record. */
@@ -98,7 +129,7 @@ final class PartitionEdit {
     /** Whether this is a PartitionRecord with exactly these values. */
     boolean gives(PartitionState state) {
         for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
-            if (!state.has(slot, sets(slot) ? given[slot] : Value.NONE)) {
+            if (!state.has(slot, sets(slot) ? get(slot) : Value.NONE)) {
                 return false;
             }
         }

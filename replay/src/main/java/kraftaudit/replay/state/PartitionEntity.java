@@ -1,10 +1,15 @@
 package kraftaudit.replay.state;
 
 import java.util.Arrays;
+import kraftaudit.reader.identity.DirectoryId;
 
 /** A partition. A cluster can have millions of these, so they are small. */
-final class PartitionEntity extends Entity {
+final class PartitionEntity extends Entity implements PartitionIndex.Key {
     private final NamedEntity topic;
+    /** Copied from the topic, so that most records need not read it. */
+    private final long topicMost;
+    private final long topicLeast;
+    private final int serial;
     private final int number;
     private PartitionState state;
     /** The record that set all values that no later one has changed. */
@@ -19,7 +24,11 @@ final class PartitionEntity extends Entity {
 
     PartitionEntity(NamedEntity topic, int number, PartitionState state, Origin first) {
         super(topic.hashCode() + 1 + number);
+        DirectoryId id = (DirectoryId) topic.target().key();
         this.topic = topic;
+        this.topicMost = id.mostSignificant();
+        this.topicLeast = id.leastSignificant();
+        this.serial = topic.serial();
         this.number = number;
         this.state = state;
         this.first = first;
@@ -43,6 +52,21 @@ final class PartitionEntity extends Entity {
     @Override
     public Entity topic() {
         return topic;
+    }
+
+    @Override
+    public long topicMost() {
+        return topicMost;
+    }
+
+    @Override
+    public long topicLeast() {
+        return topicLeast;
+    }
+
+    @Override
+    public int serial() {
+        return serial;
     }
 
     @Override

@@ -24,14 +24,24 @@ final class Source {
         timestamp = in.baseTimestamp();
     }
 
-    /** Becomes equal to another one, and returns itself. */
-    Source copy(Source other) {
-        checkpoint = other.checkpoint;
-        offset = other.offset;
-        baseOffset = other.baseOffset;
-        epoch = other.epoch;
-        timestamp = other.timestamp;
-        return this;
+    /** The record is at an offset in the batch of another source. */
+    void moveTo(Source batch, long recordOffset) {
+        checkpoint = batch.checkpoint;
+        offset = recordOffset;
+        baseOffset = batch.baseOffset;
+        epoch = batch.epoch;
+        timestamp = batch.timestamp;
+    }
+
+    Source copy() {
+        Source copy = new Source(checkpoint);
+        copy.moveTo(this, offset);
+        return copy;
+    }
+
+    boolean isInBatchOf(Source other) {
+        return baseOffset == other.baseOffset && timestamp == other.timestamp && epoch == other.epoch
+            && checkpoint == other.checkpoint;
     }
 
     boolean isCheckpoint() {

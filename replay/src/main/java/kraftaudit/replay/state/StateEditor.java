@@ -5,14 +5,10 @@ import java.util.function.Consumer;
 
 /** Applies edits to a state, and passes on what they change. */
 final class StateEditor implements Edit.Sink {
-    /** Fewer topics than this fit in the processor's cache. */
-    private static final int FEW_TOPICS = 256;
-
     private final ClusterState state;
     private final Change.Listener listener;
     private final Consumer<Unreplayable> faults;
     private final Patch removal = new Patch(true);
-    private final NamedEntity[] topics = new NamedEntity[PartitionEdit.AT_ONCE];
     private final PartitionEntity[] partitions = new PartitionEntity[PartitionEdit.AT_ONCE];
     /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
     private int fetched;
@@ -48,35 +44,22 @@ final class StateEditor implements Edit.Sink {
 
     /** Each loop goes one step further on the way to the values of all these partitions. */
     @Override
-    public void expect(PartitionEdit[] edits, int from, int count) {
-        if (state.all(Kind.TOPIC).size() < FEW_TOPICS) {
-            return;
-        }
+    public void expect(PartitionEdit[] edits, int count) {
         int read = 0;
         for (int i = 0; i < count; i++) {
-            topics[i] = state.findTopic(edits[from + i]);
-        }
-        for (int i = 0; i < count; i++) {
-            read += topics[i] == null ? 0 : topics[i].partitionCount();
-        }
-        for (int i = 0; i < count; i++) {
-            partitions[i] = topics[i] == null ? null : topics[i].partitions().get(edits[from + i].partition());
+            partitions[i] = state.recentPartition(edits[i]);
         }
         for (int i = 0; i < count; i++) {
             read += partitions[i] == null ? 0 : partitions[i].partitionState().isrCount();
-        }
-        for (int i = 0; i < count; i++) {
-            read += partitions[i] == null ? 0 : partitions[i].partitionState().isr().count();
         }
         fetched += read;
     }
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        NamedEntity topic = state.findTopic(edit);
-        PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.partition());
+        PartitionEntity partition = state.findPartition(edit);
         if (partition == null) {
-            add(topic, edit, source);
+            add(state.findTopic(edit.topic()), edit, source);
             return;
         }
         PartitionState before = state.certain(partition);
@@ -224,7 +207,7 @@ final class StateEditor implements Edit.Sink {
             return;
         }
         for (PartitionEntity partition : entity.partitions().all()) {
-            entity.partitions().remove(partition.partition());
+            state.forgetPartition(entity, partition.partition());
             move(partition, partition.partitionState(), PartitionState.ABSENT, source);
         }
         if (entity.isNamed()) {
