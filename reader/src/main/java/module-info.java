@@ -13,5 +13,5 @@ module kraftaudit.reader {
     exports kraftaudit.reader.settings to kraftaudit.replay, kraftaudit.audit;
     exports kraftaudit.reader.space to kraftaudit.audit;
     exports kraftaudit.reader.text to kraftaudit.replay, kraftaudit.audit;
-    exports kraftaudit.reader.threads to kraftaudit.replay;
+    exports kraftaudit.reader.threads to kraftaudit.replay, kraftaudit.audit;
 }

@@ -4,12 +4,9 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -19,6 +16,7 @@ import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.threads.SecondThread;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
 import kraftaudit.replay.lives.NodeLogs;
@@ -36,19 +34,7 @@ final class TextLogReading {
         try {
             List<Future<ScannedFile>> pending = files.stream()
                 .map(file -> threads.submit(() -> scan(file, files.size(), progress))).toList();
-            List<ScannedFile> scanned = new ArrayList<>();
-            for (Future<ScannedFile> file : pending) {
-                scanned.add(file.get());
-            }
-            return NodeLogs.of(scanned, settings.logZones(), registrations);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw (RuntimeException) failed.getCause();
+            return NodeLogs.of(pending.stream().map(SecondThread::await).toList(), settings.logZones(), registrations);
         } finally {
             threads.shutdownNow();
         }

@@ -39,9 +39,10 @@ public final class SecondThread implements Executor, AutoCloseable {
         }
     }
 
-    private static void await(Future<?> step) {
+    /** The result of a step that has run on any thread. What the step threw is thrown here. */
+    public static <T> T await(Future<T> step) {
         try {
-            step.get();
+            return step.get();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new CancellationException();
