@@ -2,14 +2,18 @@ package kraftaudit.audit.answers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
@@ -41,30 +45,44 @@ final class Doubts {
         }
         if (recovery.lastProven().flatMap(VoterSpan::voters).isPresent() && !recovery.majorityHere()
             && !recovery.missing().isEmpty()) {
-            doubts.add(missingVoters(history, recovery));
+            doubts.add(missingVoters(report.analysis(), recovery));
         }
         return doubts;
     }
 
-    private static Assessment missingVoters(CaptureHistory history, Recovery recovery) {
+    private static Assessment missingVoters(Analysis analysis, Recovery recovery) {
+        CaptureHistory history = analysis.cluster();
         List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().sorted().toList();
         String controllers = Names.nodes("controller", missing);
         String unseen = "Records may have been committed that no copy here holds.";
         // A copy with another directory id, or without any id, can still be of a controller.
         boolean perhaps = history.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains));
-        if (!recovery.present().isEmpty() || perhaps) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "No majority of the voters was copied: "
-                + (perhaps ? "no copy is known to be that of " + controllers : "the files of " + controllers + " are missing")
-                + ".")
-                .as(Assessment.Role.CAUSE).because(unseen).about(missing);
+        if (perhaps) {
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "No majority of the voters was copied: no copy is known to be that "
+                + "of " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
-        String voters = missing.stream().map(String::valueOf).collect(Collectors.joining(","));
+        String voters = Stream.concat(recovery.present().stream().map(Voter::id), missing.stream()).distinct().sorted()
+            .map(String::valueOf).collect(Collectors.joining(","));
+        Action copyOrRecover = Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it. Only "
+            + "if the disks of a majority are gone, recover the quorum from these copies. Do not format a controller again: the "
+            + "brokers would rename their partition folders to *-stray.").tool("recover", "--voters " + voters + " --plan");
+        if (!recovery.present().isEmpty()) {
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "No majority of the voters was copied: the files of " + controllers
+                + " are missing.").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
+        }
         return Assessment.of(Urgency.AT_RISK, MAJORITY, "No controller was copied, so the files cannot show whether the quorum "
             + "still works.").as(Assessment.Role.CAUSE).about(missing)
             .because(unseen + " If the controllers' disks are gone, the brokers hold the only metadata that is left.")
-            .needs(Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it. Only if the "
-                + "disks of a majority are gone, recover the quorum from these copies. Do not format a controller again: the "
-                + "brokers would rename their partition folders to *-stray.").tool("recover", "--voters " + voters + " --plan"));
+            .needs(holdStoppedBrokers(analysis).stream().toList()).needs(copyOrRecover);
+    }
+
+    /** The metadata of a broker ends when it stops, so it cannot show an unclean election that came later. */
+    private static Optional<Action> holdStoppedBrokers(Analysis analysis) {
+        List<Integer> stopped = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id)
+            .filter(id -> analysis.replicas().liveness(id).isKnownDown()).toList();
+        return stopped.isEmpty() ? Optional.empty() : Optional.of(Action.of(Action.Type.HOLD, stopped, "Leave it stopped until "
+            + "you have audited it together with a controller. Its own metadata does not show what happened while it was down, "
+            + "so its start could discard messages."));
     }
 }

@@ -103,6 +103,17 @@ public final class MissingLog {
         return sentences;
     }
 
+    /** Says so if the log covers only the later part of a period. */
+    public static List<String> beginsWithin(CaptureHistory cluster, OptionalLong from, OptionalLong to) {
+        OptionalLong begins = cluster.main().map(main -> new LogClock(cluster, main).start()).orElse(OptionalLong.empty());
+        if (begins.isEmpty() || from.isEmpty() || from.getAsLong() + SECOND > begins.getAsLong()
+            || to.orElse(Long.MAX_VALUE) <= begins.getAsLong()) {
+            return List.of();
+        }
+        return List.of("The log begins at " + OutageText.time(begins.getAsLong()) + ": the period before that is not in these "
+            + "copies.");
+    }
+
     private static boolean firstCheckpoint(CaptureHistory cluster, Branch main, long to) {
         return main.copies().stream().flatMap(name -> cluster.copy(name).stream()).flatMap(copy -> copy.checkpoints().stream())
             .anyMatch((CheckpointFacts facts) -> facts.usable() && facts.id().endOffset() <= to

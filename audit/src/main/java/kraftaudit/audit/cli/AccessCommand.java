@@ -158,6 +158,7 @@ final class AccessCommand extends CaptureCommand {
                 access.write(rows);
             }
             notes.addAll(MissingLog.outside(history, period.timeFrom(), period.timeTo()));
+            notes.addAll(MissingLog.beginsWithin(history, period.timeFrom(), period.timeTo()));
             notes.addAll(access.unknownNames());
         }
         rows.flush();

@@ -56,8 +56,8 @@ final class InputOptions {
 
     @Option(names = "--stopped", arity = "0..1", paramLabel = "IDS", fallbackValue = "true",
         preprocessor = StoppedNodes.OnlyIds.class, converter = StoppedNodes.Converter.class,
-        description = "every node was stopped when it was copied, which makes the proof WHOLE_QUORUM possible; --stopped=1,3 "
-            + "says that only these were")
+        description = "every node was stopped when it was copied, so the plan treats all as down and more can be proven; "
+            + "--stopped=1,3 says that only these were")
     private Optional<StoppedNodes> stopped = Optional.empty();
 
     @Option(names = "--log-zone", paramLabel = "[ID=]ZONE", split = ",",

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     description = {"", "Brings a quorum back if the majority of its controllers is gone, or if every address has changed.",
     ""},
     footer = {"", "Examples:", "  kraft-audit recover --voters 1 --plan /captures/incident-42",
-        "  kraft-audit recover --voters 1=host1:9093,2=host2:9093 --output recovered node1 node2"})
+        "  kraft-audit recover --voters 1=new-host:9093 --output recovered node1 node2"})
 final class RecoverCommand extends CaptureCommand {
     /** The largest margin. Its records take 120 MB in each log directory. */
     private static final long MOST = 10_000_000;

@@ -70,8 +70,10 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
 
     /** Whether a node's log directories are here, and none of them has a metadata log, although the quorum has written one. */
     public static boolean hasNoLog(Analysis analysis, int node) {
-        return analysis.last().offset() >= 0
-            && analysis.cluster().others().stream().anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)))
+        boolean formatted = analysis.cluster().others().stream()
+            .anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)));
+        boolean here = formatted || analysis.nodes().stream().anyMatch(copy -> copy.id() == node);
+        return analysis.last().offset() >= 0 && here
             && analysis.cluster().copies().stream().noneMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
             && analysis.nodes().stream().noneMatch(copy -> copy.id() == node && copy.disks().get(0).hasMetadataLog());
     }

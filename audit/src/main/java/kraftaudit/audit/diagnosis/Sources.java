@@ -12,6 +12,7 @@ import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.disk.Disks;
+import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.Names;
@@ -98,6 +99,11 @@ public final class Sources {
         List<Integer> listed = copies.stream().filter(node -> node.disks().stream().anyMatch(disk -> disk.contents().listed()))
             .map(NodeCopy::id).toList();
         List<Integer> excerpts = copies.stream().map(NodeCopy::id).filter(analysis.replicas()::isExcerpt).toList();
+        List<Integer> partly = analysis.replicas().nodes().stream().filter(Sources::lacksLogDirectory).map(BrokerCopy::id)
+            .toList();
+        if (!partly.isEmpty()) {
+            limits.add("some log directories of " + Names.nodes("broker", partly));
+        }
         if (!listed.isEmpty()) {
             limits.add("segments on " + Names.nodes("broker", listed) + ", which were only listed");
         }
@@ -106,6 +112,15 @@ public final class Sources {
         }
         return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", copies.stream().map(NodeCopy::id).toList(), limits,
             nodes.brokers().isEmpty() ? "" : "the brokers' whole log directories");
+    }
+
+    /** Whether its settings name more directories than were copied, apart from one that may only hold the metadata log. */
+    private static boolean lacksLogDirectory(BrokerCopy broker) {
+        NodeCopy node = broker.node();
+        boolean logElsewhere = !node.disks().get(0).hasMetadataLog()
+            && node.settings().filter(settings -> settings.has("metadata.log.dir")).isPresent();
+        int accounted = node.disks().size() + node.missingDirectories().size() + (logElsewhere ? 1 : 0);
+        return node.hasFolders() && accounted < node.configured().size();
     }
 
     /**

@@ -26,6 +26,7 @@ import kraftaudit.audit.rules.CheckpointWords;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
@@ -150,9 +151,15 @@ public final class Planner {
         Nodes nodes = Nodes.of(after);
         boolean isNeeded = wentBack || !recovery.majorityHere() || dynamic != wasDynamic
             || voters.stream().anyMatch(voter -> voter.moved() && !voter.fresh());
+        List<Integer> elsewhere = before.neighbours().stream()
+            .filter(other -> !Collections.disjoint(other.cluster().clusterIds(), before.cluster().clusterIds()))
+            .flatMap(other -> other.nodes().stream()).filter(NodeCopy::hasFolders).map(NodeCopy::id).toList();
+        Map<Boolean, List<Integer>> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
+            .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty())
+            .collect(Collectors.partitioningBy(elsewhere::contains));
         Preparation preparation = new Preparation(Preparation.obstacles(whole, after), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
-            nodes.brokers().stream().filter(id -> !nodes.examined().contains(id)).toList(), isNeeded);
+            unexamined.get(false), unexamined.get(true), isNeeded);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,

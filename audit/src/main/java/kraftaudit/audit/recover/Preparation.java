@@ -21,13 +21,14 @@ import kraftaudit.replay.state.Kind;
  * @param topicNames   by topic id, of all topics that any copy has
  * @param addresses    host and port of the former controllers, as far as they are known
  * @param notExamined  the brokers whose partition folders were not copied
+ * @param notCompared  the brokers whose partition folders lie with a metadata log of another history
  * @param isNeeded     false if the copies show nothing that keeps the old quorum from electing a leader
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
-    SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded) {
+    SortedMap<Integer, String> addresses, List<Integer> notExamined, List<Integer> notCompared, boolean isNeeded) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true);
+        List.of(), true);
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {

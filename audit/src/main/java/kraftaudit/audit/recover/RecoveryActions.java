@@ -79,6 +79,12 @@ final class RecoveryActions {
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
         }
+        List<Integer> notCompared = recovery.preparation().notCompared();
+        if (!recovery.loss().none() && !notCompared.isEmpty()) {
+            actions.add(Action.of(Type.CHECK, notCompared, "Keep the copy of the log directories until you have checked the "
+                + "topics. Their metadata log belongs to another history, so the replicas there were not compared with the "
+                + "others. If one that is behind leads, the others discard their newest messages."));
+        }
         actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Put a copy of the folder that `recover --output` wrote at "
             + "RECOVERED, and set the variables above. Its script deletes nothing, and `--dry-run` before the number of a step "
             + "shows what it would do."));

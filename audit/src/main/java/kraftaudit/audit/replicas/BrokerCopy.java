@@ -58,6 +58,11 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
             seen.contains(CopyNotes.Kafka.RUNNING) || outdated || !stopped && !down, whole || blank, blank);
     }
 
+    /** Whether all that was copied of it are empty directories, as on new disks that nobody has formatted yet. */
+    public boolean isUnformatted() {
+        return node.disks().stream().allMatch(disk -> disk.scan().isEmpty() && disk.files().isEmpty());
+    }
+
     /** The node's own metadata log. */
     public static Optional<CopyHistory> history(NodeCopy node, CaptureHistory cluster) {
         return node.disks().get(0).scan().flatMap(scan -> cluster.copies().stream().filter(copy -> copy.scan() == scan)

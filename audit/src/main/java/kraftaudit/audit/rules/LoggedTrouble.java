@@ -164,6 +164,9 @@ final class LoggedTrouble {
             assessment = assessment.because("The node has run since this text log ends. Add its newer logs.");
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
             assessment = assessment.because("Other files show the node running, so it may have been started again.");
+        } else if (sameEvent.isNotInFiles(trouble)) {
+            assessment = assessment.because("The copy of the node's files does not show this cause. If you have removed it since "
+                + "that start, the node only has to be started.");
         }
         if (!urgency.isPressing() || sameEvent.hasRepair(trouble)) {
             return assessment;

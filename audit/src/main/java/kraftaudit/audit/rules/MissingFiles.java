@@ -27,6 +27,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
@@ -215,11 +216,7 @@ public final class MissingFiles {
                 || input.analysis().nodes().stream().anyMatch(node -> node.disks().get(0).hasMetadataLog()
                     && other.id().nodeId().equals(OptionalInt.of(node.id())));
             if (voter && !elsewhere && reported.add(other.id().nodeId().getAsInt())) {
-                verdict.examined();
-                verdict.broken(IRREGULAR, Where.copy(other.id().name()), "node " + id,
-                    "a __cluster_metadata-0 in one of its log directories",
-                    "is a voter, and none of its log directories here has a metadata log: it was not copied, or is lost",
-                    VotersWithoutLog.assess(input.analysis(), id));
+                voterWithoutLog(input, verdict, id, other.id().name());
             } else if (ran.isPresent() && input.analysis().migration().filter(Migration::isBeforeImport).isEmpty()
                 && other.id().nodeId().isPresent() && !elsewhere
                 && reported.add(other.id().nodeId().getAsInt())) {
@@ -229,5 +226,19 @@ public final class MissingFiles {
                     "the node has run, and none of its log directories here has a metadata log");
             }
         }
+        // A disk that is not formatted is no copy, and only the settings beside it say whose it is.
+        for (NodeCopy node : input.analysis().nodes()) {
+            boolean voter = QuorumAtEnd.of(input.analysis()).voters().contains(node.id());
+            if (voter && QuorumAtEnd.hasNoLog(input.analysis(), node.id()) && reported.add(node.id())) {
+                voterWithoutLog(input, verdict, node.id(), node.disks().get(0).label());
+            }
+        }
+    }
+
+    private static void voterWithoutLog(ClusterInput input, Verdict verdict, int node, String copy) {
+        verdict.examined();
+        verdict.broken(IRREGULAR, Where.copy(copy), "node " + node, "a __cluster_metadata-0 in one of its log directories",
+            "is a voter, and none of its log directories here has a metadata log: it was not copied, or is lost",
+            VotersWithoutLog.assess(input.analysis(), node));
     }
 }

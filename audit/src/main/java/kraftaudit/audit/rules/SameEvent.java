@@ -34,6 +34,7 @@ final class SameEvent {
         "NODE_UNREACHABLE");
     /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
     private static final List<String> ON_SETTINGS = List.of("N02", "N09", "N13");
+    private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
     /** Errors that no incident brings about. */
     private static final Set<String> OF_CLIENTS = Set.of("CLIENT_LOGIN_FAILED", "DENIED", "OLD_CLIENT", "WRONG_PROTOCOL");
 
@@ -72,6 +73,14 @@ final class SameEvent {
     /** Whether a rule has found the cause in the node's files, and knows the repair better than the catalogue. */
     boolean hasRepair(LogTrouble trouble) {
         return problems(trouble).stream().anyMatch(problem -> !problem.actions().isEmpty());
+    }
+
+    /** Whether the node's files are here, and the rule that looks for this cause of a failed start does not find it. */
+    boolean isNotInFiles(LogTrouble trouble) {
+        Optional<String> rule = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule)
+            .filter(ON_DIRECTORIES::contains);
+        boolean copied = trouble.node().nodeId().stream().anyMatch(id -> analysis.replicas().node(id).isPresent());
+        return trouble.kind() == LogTrouble.Kind.DOWN && rule.isPresent() && copied && problems(trouble).isEmpty();
     }
 
     /** Whether repeated errors are what one expects during an incident or an outage that other rules report. */

@@ -26,9 +26,9 @@ import kraftaudit.replay.crash.Liveness;
 
 /** N06: partitions in which a start lets a replica lead that lacks what another one has, as after a power loss. */
 final class CrashChecks {
-    private static final String COPY_TOO = "Copy the log directories too, and repeat the audit. Go on without them only if they "
-        + "are gone for good: this plan cannot promise to keep the messages that only they hold, or that Kafka elects a complete "
-        + "replica.";
+    private static final String COPY_TOO = "Copy the log directories too, and repeat the audit. If they are gone for good, "
+        + "repeat it with the node's new, empty directories and its server.properties. Until then, this plan cannot promise to "
+        + "keep the messages that only they hold, or that Kafka elects a complete replica.";
 
     private final Analysis analysis;
     private final Nodes nodes;
@@ -143,7 +143,14 @@ final class CrashChecks {
     private Optional<Action> uncopied() {
         List<Integer> brokers = atStake.stream().flatMap(one -> one.outlook().replicas().stream())
             .filter(replica -> replica.why() == Why.NOT_COPIED).map(Replica::broker).distinct().toList();
-        return brokers.isEmpty() ? Optional.empty() : Optional.of(Action.of(Type.CHECK, brokers, COPY_TOO));
+        return copyToo(brokers);
+    }
+
+    /** A broker whose empty directories are here gets a step of its own, which formats them. */
+    private Optional<Action> copyToo(List<Integer> brokers) {
+        List<Integer> absent = brokers.stream()
+            .filter(id -> analysis.replicas().node(id).filter(BrokerCopy::isUnformatted).isEmpty()).toList();
+        return absent.isEmpty() ? Optional.empty() : Optional.of(Action.of(Type.CHECK, absent, COPY_TOO));
     }
 
     /** After a crash, replicas that cannot be compared with each other give no all-clear. */
@@ -166,8 +173,9 @@ final class CrashChecks {
             if (!alone.isEmpty()) {
                 found.add(Problem.of("N06", Problem.Effect.ENDANGERS, node, (nodes.liveness(broker).isKnownDown() ? ""
                     : "if it is down, ")
-                    + "it can become the leader of " + BrokerRows.names(alone) + ", whose logs end below their high watermarks",
-                    Action.of(Type.CHECK, uncopied(rows, alone), COPY_TOO)).affecting(alone));
+                    + "it can become the leader of " + BrokerRows.names(alone) + ", whose logs end below their high watermarks. "
+                    + "The rest may be on " + Names.nodes("broker", uncopied(rows, alone)) + ", whose replicas were not copied",
+                    copyToo(uncopied(rows, alone)).stream().toArray(Action[]::new)).affecting(alone));
             }
         }
         return found;
@@ -175,7 +183,7 @@ final class CrashChecks {
 
     private static List<Integer> uncopied(BrokerRows rows, List<Replica> replicas) {
         return replicas.stream().flatMap(one -> rows.outlook(one).replicas().stream())
-            .filter(other -> other.why() == Why.NOT_COPIED).map(Replica::broker).toList();
+            .filter(other -> other.why() == Why.NOT_COPIED).map(Replica::broker).distinct().sorted().toList();
     }
 
     private boolean canLead(BrokerRows rows, Replica replica) {

@@ -14,6 +14,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.diagnosis.QuorumAtEnd;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
@@ -100,9 +101,7 @@ final class IdentityChecks {
         Optional<FileReading<MetaProperties>> file = disk.scan().flatMap(DirectoryScan::metaProperties);
         Optional<String> cluster = clusterId();
         if (disk.scan().isEmpty() && disk.files().isEmpty()) {
-            refuses(disk.label() + " is in log.dirs, but is empty and not formatted", Action.of(Type.REPAIR_FILES, "If a disk "
-                + "should be mounted there, mount it. If it is a new one, format it: kafka-storage.sh format --ignore-formatted "
-                + "leaves the other directories as they are."));
+            empty(disk);
         } else if (file.isEmpty()) {
             if (disk.servedBroker() && !Migration.hasZooKeeper(node.node())
                 && disk.files().stream().noneMatch(other -> other.ownName().equals(FILE))) {
@@ -130,12 +129,38 @@ final class IdentityChecks {
         }
     }
 
+    private void empty(Disk disk) {
+        String what = disk.label() + " is in log.dirs, but is empty and not formatted";
+        if (analysis.recovery().isPresent() && disks.size() == 1) {
+            // The script of the recovery formats it.
+            return;
+        }
+        if (node.isUnformatted() && node.phase() != Broker.Phase.UNREGISTERED && analysis.replicas().areExamined()) {
+            refuses(what, Action.of(Type.CHECK, mountOrFormat() + " Then copy it and repeat the audit before you go on: an "
+                + "empty replica can become the leader, and the others would discard their messages."));
+        } else {
+            refuses(what, Action.of(Type.REPAIR_FILES, mountOrFormat()));
+        }
+    }
+
+    private String mountOrFormat() {
+        String format = "If a disk should be mounted there, mount it. If it is a new one, format it: kafka-storage.sh format "
+            + "--ignore-formatted leaves the other directories as they are.";
+        if (!QuorumAtEnd.hasNoLog(analysis, node.id()) || !QuorumAtEnd.of(analysis).voters().contains(node.id())) {
+            return format;
+        }
+        String ownId = " Give it the id that the cluster has" + clusterId().map(id -> " (" + id + ")").orElse("");
+        if (QuorumChecks.voters(analysis).isEmpty()) {
+            return format + ownId + ".";
+        }
+        return format + ownId + " and --no-initial-controllers. --standalone would begin a second quorum.";
+    }
+
     /** Kafka does not create the directory, and treats it like one that is not formatted. */
     private void missing(String path) {
         Problem problem = Problem.of("N01", Effect.REFUSES, node, "its log directory " + path + " did not exist when collect ran",
             Action.of(Type.REPAIR_FILES, "Check that Kafka does not see " + path + " either: collect may have run without that "
-                + "volume. If a disk should be mounted there, mount it. If it is a new one, format it: kafka-storage.sh format "
-                + "--ignore-formatted leaves the other directories as they are."));
+                + "volume. " + mountOrFormat()));
         found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
     }
 
@@ -157,17 +182,25 @@ final class IdentityChecks {
     }
 
     private Action rewrite(Disk disk, boolean exists, String first) {
-        if (clusterId().isEmpty() || node.id() < 0) {
-            return Action.of(Type.HOLD, first
-                + ". Audit it together with its server.properties and a copy of another node, which have the "
-                + "values for the file.");
+        if (node.id() < 0) {
+            return Action.of(Type.HOLD, first + ". Audit it together with its server.properties and a copy of another node, "
+                + "which have the values for the file.");
+        } else if (clusterId().isEmpty()) {
+            return Action.of(Type.HOLD, first + ". The file needs the cluster id, which nothing here has. Add a copy of another "
+                + "node and repeat the audit. Without one, look for clusterId= in server.log or for \"Cluster ID\" in the log of "
+                + "a client, and write meta.properties with " + English.and(lines(disk, "ID")) + ".");
         }
-        List<String> lines = new ArrayList<>(List.of("version=1", "cluster.id=" + Quote.property(clusterId().get()),
-            "node.id=" + node.id()));
-        directoryId(disk).ifPresent(id -> lines.add("directory.id=" + id));
+        List<String> lines = lines(disk, clusterId().get());
         DiskCommands commands = new DiskCommands(node, disk);
         return (exists ? commands.moveOut(FILE) : commands).write(FILE, lines)
             .repair(first + ". Write meta.properties with " + English.and(lines));
+    }
+
+    private List<String> lines(Disk disk, String clusterId) {
+        List<String> lines = new ArrayList<>(List.of("version=1", "cluster.id=" + Quote.property(clusterId),
+            "node.id=" + node.id()));
+        directoryId(disk).ifPresent(id -> lines.add("directory.id=" + id));
+        return lines;
     }
 
     private void settings(ServerSettings settings) {

@@ -126,8 +126,8 @@ final class MessageChecks {
             && rows.outlook(one).replicas().stream().noneMatch(other -> leadsBadly(other) && one.holdsMoreThan(other))
             && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one) || followsCrashedLeader(one)));
         boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
-        String keep = "Save these partition folders outside the log directory. The messages return to their topic only if "
-            + "they are produced again; kafka-dump-log.sh --print-data-log reads them from the saved folders";
+        String keep = "Save the affected partition folders outside the log directory. The messages return to their topic "
+            + "only if they are produced again; kafka-dump-log.sh --print-data-log reads them from the saved folders";
         if (node.changing()) {
             add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, "its copy holds " + count(cut) + " of "
                 + BrokerRows.names(cut)
@@ -160,7 +160,7 @@ final class MessageChecks {
                 why == Why.NO_TOPIC_ID ? "Unless the folder is left from an earlier topic of "
                 + "that name, write partition.metadata with the id from the log (" + Problem.some(spare.stream()
                     .map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString())) + ")"
-                : "Give the folder its name back, without its indexes: with them, retention can delete the messages",
+                : "Give each folder its name back, without its indexes: with them, retention can delete the messages",
                 this::takeBack)));
         Set<Replica> told = Collections.newSetFromMap(new IdentityHashMap<>());
         byCause.values().forEach(told::addAll);

@@ -30,7 +30,8 @@ final class SpaceChecks {
     private static final int NEARLY_FULL_PERCENT = 90;
     private static final String ENLARGE = "Enlarge the volume, or move files that are not Kafka's off it. Do not delete segments "
         + "by hand, least of all in __cluster_metadata-0.";
-    private static final Action LOOK = Action.of(Type.FOLLOW_UP, "See what fills its disk, and which settings would limit that.")
+    private static final Action LOOK = Action.of(Type.FOLLOW_UP, "To keep the disk from filling up, limit the topics that "
+        + "this command lists first.")
         .tool("disk", "");
 
     private final Analysis analysis;

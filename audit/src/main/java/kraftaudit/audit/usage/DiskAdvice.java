@@ -26,8 +26,10 @@ public record DiskAdvice(String text, Optional<String> command, boolean deletesM
             + "it starts.", Optional.of(setting(row, "retention.ms=-1")), false)));
         long stray = usage.rows().stream().filter(row -> row.kind() == Kind.STRAY).mapToLong(Row::bytes).sum();
         if (stray > 0) {
-            all.add(new DiskAdvice("Kafka never deletes a folder that ends in -stray. While the broker is stopped, move such "
-                + "folders to another disk, which frees up to " + Names.bytes(stray) + ".", Optional.empty(), false));
+            all.add(new DiskAdvice("Kafka never deletes a folder that ends in -stray. It can hold the only copy of its "
+                + "messages, so first run `kraft-audit audit` with a controller, and follow its plan. Then move the stray "
+                + "folders that are left to another disk while the broker is stopped, which frees up to " + Names.bytes(stray)
+                + ".", Optional.empty(), false));
         }
         with(usage, Why.OPEN_TRANSACTION).stream().findFirst().ifPresent(row -> all.add(new DiskAdvice("Check whether the open "
             + "transaction in " + name(row) + " is hanging.", Optional.of("kafka-transactions.sh --bootstrap-server \"$BROKER\" "
@@ -49,7 +51,8 @@ public record DiskAdvice(String text, Optional<String> command, boolean deletesM
             .filter(row -> row.limitBytes().isPresent() || tight && row.retentionMs().orElse(-1) >= 0
                 || tight && row.why() == Why.KEPT_FOREVER).findFirst().filter(row -> row.why() != Why.FUTURE_TIMESTAMP)
             .map(row -> limit(row, "Enlarge the volume, move partitions to other brokers, or limit the size of " + name(row)
-                + ", which has " + Names.count(row.folders(), "partition") + " here. Each can hold BYTES plus one segment."));
+                + ", which has " + Names.count(row.folders(), "partition") + " here. Replace BYTES with the limit for one "
+                + "partition, which it can exceed by one segment."));
     }
 
     private static List<Row> with(DiskUsage usage, Why why) {

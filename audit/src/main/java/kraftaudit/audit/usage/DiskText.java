@@ -17,6 +17,8 @@ import kraftaudit.audit.words.TimeWords;
 /** The text of {@code disk}: one block for each log directory. */
 public final class DiskText {
     private static final int MOST_ROWS = 10;
+    /** A longer name would leave the other columns no room, so it loses its middle. CSV and JSON have it whole. */
+    private static final int LONGEST_NAME = 48;
 
     private DiskText() {
     }
@@ -123,7 +125,9 @@ public final class DiskText {
     }
 
     private static String what(Row row) {
-        String topic = row.topic().orElse("");
+        String name = row.topic().orElse("");
+        String topic = name.length() <= LONGEST_NAME ? name
+            : name.substring(0, LONGEST_NAME / 2) + "..." + name.substring(name.length() - LONGEST_NAME / 2 + 3);
         return switch (row.kind()) {
             case SEGMENTS -> topic;
             case INDEXES -> topic + " (indexes)";

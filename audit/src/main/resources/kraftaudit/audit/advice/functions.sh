@@ -164,8 +164,10 @@ export_replica() {
 # must_have_replica NAME SEGMENT BYTES
 must_have_replica() {
   file=${FIX:?}/replicas/$1/$2
-  [ -n "${DRY_RUN:-}" ] || { [ -f "$file" ] && [ "$(wc -c <"$file")" -eq "$3" ]; } ||
-    no "$FIX/replicas/$1 is missing or incomplete: bring it from the node with the complete replica"
+  if [ -f "$file" ] && [ "$(wc -c <"$file")" -eq "$3" ]; then return; fi
+  why="$FIX/replicas/$1 is missing or incomplete: bring it from the node with the complete replica"
+  # A dry run goes on, so that this step can be previewed before the export.
+  if [ -n "${DRY_RUN:-}" ]; then echo "WOULD STOP: $why"; else no "$why"; fi
 }
 
 # replace_replica FOLDER NAME moves a partition aside, and puts the exported one in its place.

@@ -103,7 +103,7 @@ class CrashTest {
         }
         assertInOrder(Ran.run("audit", folder.toString()).flat(), "1. Keep nodes 1, 2 and 3 stopped",
             "2. On node 2: Copy the log",
-            "only if they are gone for good", "Replace", "Start nodes", "Also");
+            "If they are gone for good", "Replace", "Start nodes", "Also");
     }
 
     /** Kafka shortens the name of a long topic when it renames the folder. */

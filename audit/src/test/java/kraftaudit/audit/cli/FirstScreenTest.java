@@ -24,7 +24,7 @@ class FirstScreenTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        unclean-2-elected | audit | Do not start broker 13 > Save these partition folders > Start broker 13 | start it.
+        unclean-2-elected | audit | Do not start broker 13 > Save the affected partition folders > Start broker 13 | start it.
         controllers-lost | audit | No controller was copied > kraft-audit recover > Also | No problem
         scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
         reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > Without an old log | no obstacle

@@ -58,7 +58,8 @@ class FixScriptTest {
     void aDryRunChangesNothing() throws Exception {
         long before = Files.size(segment(3));
         assertTrue(fix(2, "--dry-run " + EXPORT).contains("would run"));
-        assertTrue(fix(3, "--dry-run " + REPLACE).contains("would run"));
+        String beforeExport = fix(3, "--dry-run " + REPLACE);
+        assertTrue(beforeExport.contains("would run") && beforeExport.contains("WOULD STOP"), beforeExport);
         assertEquals(before, Files.size(segment(3)));
         assertFalse(Files.exists(folder.resolve("old")) || Files.exists(folder.resolve("fix/replicas")));
     }
