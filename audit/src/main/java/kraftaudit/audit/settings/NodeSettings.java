@@ -1,8 +1,10 @@
 package kraftaudit.audit.settings;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.settings.Values.Stop;
+import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
 
 /** The settings in force on one node. Each answer is empty unless it is known, and the same for all possible releases. */
@@ -82,6 +84,16 @@ public final class NodeSettings {
     /** The names of the listeners that it tells other brokers. */
     public Optional<List<String>> advertisedNames() {
         return agreed(values -> Optional.of(Listener.names(ListenerChecks.ofBroker(values))));
+    }
+
+    /** The address that it advertises for a listener, or else the one that it binds. The host is empty if Kafka chooses it. */
+    public Optional<Endpoint> address(String listener) {
+        return agreed(values -> {
+            List<Listener> all = new ArrayList<>(Listener.parse(values, Listener.ADVERTISED));
+            all.addAll(Listener.parse(values, Listener.BOUND));
+            return all.stream().filter(one -> one.name().equals(listener)).findFirst().filter(one -> one.port() > 0)
+                .map(one -> new Endpoint(one.name(), one.host(), one.port()));
+        });
     }
 
     /** Such as {@code SASL_SSL}. */

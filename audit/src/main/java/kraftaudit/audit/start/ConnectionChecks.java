@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
@@ -17,6 +16,7 @@ import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Authorizer;
@@ -147,6 +147,7 @@ final class ConnectionChecks {
         String name = listener.get();
         Optional<String> protocol = node.protocol(name);
         Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(protocol));
+        Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty());
         String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism, and restart.";
         for (NodeSettings other : settings.brokers()) {
             if (other == node) {
@@ -155,6 +156,10 @@ final class ConnectionChecks {
             String peer = "broker " + other.id();
             if (other.advertisedNames().filter(names -> !names.contains(name)).isPresent()) {
                 add(node, "it talks to other brokers on the listener " + name + ", which " + peer + " does not advertise", same);
+                return;
+            } else if (address.isPresent() && other.address(name).equals(address)) {
+                add(node, "it advertises " + address.get() + " to other brokers, and so does " + peer, "Give each broker its own "
+                    + "address in advertised.listeners, one that the other brokers can reach, and restart.");
                 return;
             } else if (protocol.isPresent() && other.protocol(name).isPresent() && !other.protocol(name).equals(protocol)) {
                 add(node, "its listener " + name + " uses " + protocol.get() + ", but that of " + peer + " uses "
@@ -170,7 +175,8 @@ final class ConnectionChecks {
             .ifPresent(used -> found.add(Problem.ofNodes(RULE, Effect.BROKEN, List.of(node.id()), "brokers cannot log in to each "
                 + "other, because they use " + used + " and no user has credentials for it", Action.of(Type.FOLLOW_UP,
                     "Create the brokers' user with kafka-configs.sh --alter --add-config " + used + "=[password=...], through a "
-                    + "listener that does not need it. For a new cluster, format the controllers with --add-scram."))));
+                    + "listener that does not need it; add one for that time if there is none. For a new cluster, format the "
+                    + "controllers with --add-scram."))));
     }
 
     private Optional<ClusterState> wholeState() {
@@ -192,32 +198,58 @@ final class ConnectionChecks {
         });
     }
 
-    /** On a PLAINTEXT listener every node is ANONYMOUS. On others, only an empty super.users shows that it is not among them. */
-    private void authorizer(NodeSettings node) {
+    private static Optional<Set<String>> superUsers(NodeSettings node) {
         boolean isStandard = node.text("authorizer.class.name").filter(name -> name.endsWith(".StandardAuthorizer")).isPresent();
-        Optional<Set<String>> superUsers = node.given().leavesAtDefault(SUPER_USERS) ? Optional.of(Set.of())
+        if (!isStandard) {
+            return Optional.empty();
+        }
+        return node.given().leavesAtDefault(SUPER_USERS) ? Optional.of(Set.of())
             : node.given().value(SUPER_USERS).map(Authorizer::principals);
-        Optional<String> joined = superUsers.stream().flatMap(Set::stream).filter(name -> name.matches(".*,\\s*User:.*"))
-            .findFirst();
-        if (isStandard && joined.isPresent()) {
-            found.add(problem(Effect.AT_RISK, node, "super.users has a comma between two principals, so Kafka takes them for one "
-                + "name and neither is a super user", "Separate the principals in super.users with semicolons, and restart."));
-            superUsers = superUsers.map(names -> names.stream().filter(name -> !name.equals(joined.get()))
-                .collect(Collectors.toSet()));
-        }
-        if (!isStandard || !node.given().isController() || superUsers.isEmpty()) {
-            return;
-        }
-        boolean anonymous = controllerProtocol(node).equals(Optional.of("PLAINTEXT"))
+    }
+
+    private static boolean joinsTwo(String principal) {
+        return principal.matches(".*,\\s*User:.*");
+    }
+
+    private static boolean isAnonymous(NodeSettings node) {
+        return controllerProtocol(node).equals(Optional.of("PLAINTEXT"))
             && node.text("principal.builder.class").filter(name -> name.endsWith(".DefaultKafkaPrincipalBuilder")).isPresent();
-        if (anonymous ? superUsers.get().contains(ANONYMOUS) : !superUsers.get().isEmpty()) {
+    }
+
+    /** On a PLAINTEXT listener every node is ANONYMOUS. On others, only an empty super.users shows that it is not among them. */
+    private static boolean lacksNodes(NodeSettings controller) {
+        return superUsers(controller).filter(names -> isAnonymous(controller) ? !names.contains(ANONYMOUS)
+            : names.stream().allMatch(ConnectionChecks::joinsTwo)).isPresent();
+    }
+
+    /** Whether a majority of the voters is here with other settings, and so can elect a leader among themselves. */
+    private boolean othersElect() {
+        return quorum.worksWithout(quorum.voters().stream()
+            .filter(id -> !settings.byId().containsKey(id) || lacksNodes(settings.byId().get(id))).toList());
+    }
+
+    private void authorizer(NodeSettings node) {
+        List<String> joined = superUsers(node).stream().flatMap(Set::stream).filter(ConnectionChecks::joinsTwo).toList();
+        String separate = "Separate the principals in super.users with semicolons, and restart.";
+        if (!joined.isEmpty()) {
+            found.add(problem(Effect.AT_RISK, node, "super.users has a comma between two principals, so Kafka takes them for one "
+                + "name and neither is a super user", separate));
+        }
+        if (!node.given().isController() || !lacksNodes(node)) {
             return;
         }
+        boolean anonymous = isAnonymous(node);
         String who = anonymous ? "the nodes, which are " + ANONYMOUS + " on a PLAINTEXT listener," : "the nodes";
         String fix = anonymous ? "Add " + ANONYMOUS + " to super.users. That lets everyone who can reach a PLAINTEXT listener do "
             + "anything, so give the listeners TLS or SASL as soon as you can, and name the nodes' own principals instead."
             : "Add the principals of all controllers and brokers to super.users.";
-        if (quorum.voters().size() > 1) {
+        if (anonymous && joined.stream().anyMatch(names -> names.contains(ANONYMOUS))) {
+            fix = separate;
+        }
+        if (quorum.voters().size() > 1 && othersElect()) {
+            found.add(problem(Effect.AT_RISK, node, who + " are not in its super.users, so it cannot vote after all controllers "
+                + "have stopped", fix));
+        } else if (quorum.voters().size() > 1) {
             addOfQuorum(node, "the controllers cannot elect a leader after all have stopped, because " + who + " are not in "
                 + "super.users, and a controller accepts nobody else until it has read the ACLs", fix);
         } else if (isDenied(node, anonymous)) {

@@ -65,14 +65,15 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         List<Problem> problems = new ArrayList<>();
         List<NodeStart> nodes = new ArrayList<>();
         List<Problem> crash = CrashChecks.of(analysis);
-        List<Problem> connections = ConnectionChecks.of(analysis);
+        List<Problem> betweenNodes = new ArrayList<>(ConnectionChecks.of(analysis));
+        betweenNodes.addAll(MembershipChecks.of(analysis));
         for (BrokerCopy node : analysis.replicas().nodes()) {
             Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
             List<Problem> own = new ArrayList<>(IdentityChecks.of(analysis, node));
             node.node().settings().flatMap(settings -> QuorumChecks.settings(analysis, node, settings)).ifPresent(own::add);
             own.addAll(SettingsChecks.of(analysis, node));
             own.addAll(AdmissionChecks.of(analysis, node));
-            connections.stream().filter(problem -> problem.node() >= 0 && problem.node() == node.id()).forEach(own::add);
+            betweenNodes.stream().filter(problem -> problem.node() >= 0 && problem.node() == node.id()).forEach(own::add);
             node.node().settingsFile().filter(file -> file.value().isEmpty()).ifPresent(file -> own.add(unread(file)));
             copy.ifPresent(log -> own.addAll(QuorumChecks.log(analysis, node, log)));
             Map<Fate, Long> fates = new EnumMap<>(Fate.class);
@@ -94,7 +95,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         problems.addAll(LostMessages.of(analysis));
         problems.addAll(SettingsChecks.withoutCopy(analysis));
         problems.addAll(WorkChecks.of(analysis));
-        connections.stream().filter(problem -> problem.node() < 0).forEach(problems::add);
+        betweenNodes.stream().filter(problem -> problem.node() < 0).forEach(problems::add);
         QuorumChecks.withoutVoters(analysis).ifPresent(problems::add);
         analysis.looseSettings().stream().filter(file -> file.value().isEmpty()).forEach(file -> problems.add(unread(file)));
         analysis.end().filter(end -> analysis.last().offset() >= 0).ifPresent(end -> {

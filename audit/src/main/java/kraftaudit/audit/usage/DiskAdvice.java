@@ -18,6 +18,8 @@ import kraftaudit.audit.words.Names;
 public record DiskAdvice(String text, Optional<String> command, boolean deletesMessages) {
     private static final String WARNING = " Warning: this setting makes Kafka delete the oldest messages on every replica.";
     private static final int MOST_TOPICS = 3;
+    /** Kafka's own small files in a log directory stay below this. */
+    private static final long LEAST_OTHER = 32 << 20;
 
     static List<DiskAdvice> of(DiskUsage usage) {
         List<DiskAdvice> all = new ArrayList<>();
@@ -30,6 +32,13 @@ public record DiskAdvice(String text, Optional<String> command, boolean deletesM
                 + "messages, so first run `kraft-audit audit` with a controller, and follow its plan. Then move the stray "
                 + "folders that are left to another disk while the broker is stopped, which frees up to " + Names.bytes(stray)
                 + ".", Optional.empty(), false));
+        }
+        long other = usage.rows().stream().filter(row -> row.kind() == Kind.OTHER).mapToLong(Row::bytes).sum();
+        if (other >= LEAST_OTHER && other >= usage.bytes() / 10) {
+            String directory = Quote.shell(usage.path().orElse(usage.logDirectory()));
+            all.add(new DiskAdvice(Names.bytes(other) + " belong to no partition, as a heap dump or a backup would. Find the "
+                + "largest files, and move those that are not Kafka's to another disk.", Optional.of("find " + directory
+                + " -type f -size +1024k ! -name '0*' -exec ls -l {} +"), false));
         }
         with(usage, Why.OPEN_TRANSACTION).stream().findFirst().ifPresent(row -> all.add(new DiskAdvice("Check whether the open "
             + "transaction in " + name(row) + " is hanging.", Optional.of("kafka-transactions.sh --bootstrap-server \"$BROKER\" "

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.upgrades.Release;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The part of the start campaign that disturbs settings and first starts. The product is asked before each start, without any
@@ -55,6 +56,7 @@ final class FirstStarts {
         campaign.directories();
         campaign.security();
         campaign.values();
+        campaign.membership();
         System.out.println(args[1] + ": " + campaign.trials + " starts with disturbed settings, " + campaign.wrong + " wrong");
         System.exit(campaign.wrong == 0 ? 0 : 1);
     }
@@ -111,6 +113,44 @@ final class FirstStarts {
             BOTH);
         run("two voters without super users", trial -> trial.setAll(AUTHORIZER, "allow.everyone.if.no.acl.found=true")
             .formatAll(), BOTH, BOTH);
+    }
+
+    private void membership() throws Exception {
+        run("one address for two brokers", trial -> trial.formatAll().setAll("advertised.listeners=CLIENTS://"
+            + trial.address(1, 1) + ",BROKERS://" + trial.address(1, 2)), BOTH, "broker");
+        if (!release.isAtLeast(new Release(3, 9))) {
+            return;
+        }
+        run("two of three voters without their role", trial -> {
+            runDynamic(trial);
+            for (int node : List.of(2, 3)) {
+                trial.set(node, "process.roles=broker", "listeners=" + ofBroker(trial, node));
+            }
+        }, BOTH, BOTH, BOTH);
+        run("two of three voters on new ports", trial -> move(runDynamic(trial), 2, 3), BOTH, "controller", "controller");
+        run("all voters on new ports", trial -> move(runDynamic(trial), 1, 2, 3), BOTH, "controller", "controller");
+    }
+
+    private static String ofBroker(Trial trial, int node) {
+        return "CLIENTS://" + trial.address(node, 1) + ",BROKERS://" + trial.address(node, 2);
+    }
+
+    private static Trial runDynamic(Trial trial) throws Exception {
+        List<String> voters = List.of(1, 2, 3).stream()
+            .map(node -> node + "@" + trial.address(node, 0) + ":" + new Uuid(7, node)).toList();
+        runOnce(trial.setAll("controller.quorum.voters", "controller.quorum.bootstrap.servers=" + trial.address(1, 0))
+            .formatAll("--initial-controllers=" + String.join(",", voters)));
+        return trial;
+    }
+
+    /** Node 1 is the only broker. All nodes are told the new addresses. */
+    private static void move(Trial trial, int... nodes) throws IOException {
+        List<String> addresses = new ArrayList<>(List.of(trial.address(1, 0), trial.address(2, 0), trial.address(3, 0)));
+        for (int node : nodes) {
+            addresses.set(node - 1, trial.address(node + 3, 0));
+            trial.set(node, "listeners=CONTROLLER://" + addresses.get(node - 1) + (node == 1 ? "," + ofBroker(trial, 1) : ""));
+        }
+        trial.setAll("controller.quorum.bootstrap.servers=" + String.join(",", addresses));
     }
 
     private static void runOnce(Trial trial) throws Exception {

@@ -124,7 +124,7 @@ public final class DirectoryFiles {
             .map(folder -> CopiedFiles.bytesOf(folder).all()).orElse(0L);
     }
 
-    /** The files directly in the directory, and directly in its {@link #foreignFolders}. */
+    /** The files directly in the directory, and those in its {@link #foreignFolders}. {@code collect} skips deeper folders. */
     public long otherBytes() {
         if (notes.isPresent()) {
             Stream<ListedFolder> foreign = foreignFolders().stream().filter(listed::containsKey).map(listed::get);
@@ -133,7 +133,14 @@ public final class DirectoryFiles {
         }
         long top = disk.files().stream().mapToLong(CapturedFile::length).sum();
         return top + root().stream().flatMap(folder -> foreignFolders().stream().map(folder::resolve))
-            .mapToLong(folder -> CopiedFiles.bytesOf(folder).all()).sum();
+            .mapToLong(DirectoryFiles::bytesBelow).sum();
+    }
+
+    /** No link is followed, and what cannot be read counts as nothing. */
+    private static long bytesBelow(Path folder) {
+        File[] entries = folder.toFile().listFiles(entry -> !Files.isSymbolicLink(entry.toPath()));
+        return Stream.ofNullable(entries).flatMap(Stream::of)
+            .mapToLong(entry -> entry.isDirectory() ? bytesBelow(entry.toPath()) : entry.length()).sum();
     }
 
     /** The names of the folders that are neither Kafka's own nor named like a partition, sorted. */

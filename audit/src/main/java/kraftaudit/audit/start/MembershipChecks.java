@@ -1,0 +1,115 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import kraftaudit.audit.English;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.settings.NodeSettings;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.state.Kind;
+
+/** N02 and N15: the roles and addresses in the settings, compared with what the metadata expects of each node. */
+final class MembershipChecks {
+    private final Analysis analysis;
+    private final ClusterSettings settings;
+    private final QuorumAtEnd quorum;
+    private final List<Problem> found = new ArrayList<>();
+
+    private MembershipChecks(Analysis analysis) {
+        this.analysis = analysis;
+        settings = ClusterSettings.of(analysis);
+        quorum = QuorumAtEnd.of(analysis);
+    }
+
+    static List<Problem> of(Analysis analysis) {
+        MembershipChecks checks = new MembershipChecks(analysis);
+        // Kafka itself compares the settings with the voters of a static quorum.
+        List<Voter> voters = QuorumChecks.voters(analysis);
+        checks.votersWithoutRole(voters);
+        checks.movedVoters(voters);
+        checks.settings.byId().values().forEach(checks::replicasWithoutRole);
+        return checks.found;
+    }
+
+    private Optional<NodeSettings> accepted(int node) {
+        return Optional.ofNullable(settings.byId().get(node)).filter(own -> own.acceptance().refusals().isEmpty());
+    }
+
+    /** A node that runs still has the settings with which it was started. */
+    private Effect atNextStart(List<Integer> nodes) {
+        boolean anyRuns = nodes.stream().flatMap(id -> analysis.replicas().node(id).stream())
+            .anyMatch(copy -> SettingsChecks.seemsToRun(analysis, copy));
+        return anyRuns ? Effect.AT_RISK : Effect.BROKEN;
+    }
+
+    private void votersWithoutRole(List<Voter> voters) {
+        List<Integer> brokers = voters.stream().flatMap(voter -> accepted(voter.id()).stream())
+            .filter(node -> node.given().isBroker() && !node.given().isController()).map(NodeSettings::id).toList();
+        if (brokers.isEmpty()) {
+            return;
+        }
+        boolean works = quorum.worksWithout(brokers);
+        String what = Names.nodes("node", brokers) + Names.verb(brokers.size(), "is a voter", "are voters")
+            + ", but process.roles lacks controller there" + (works ? "" : ", so the others cannot elect a leader");
+        found.add(Problem.ofNodes("N02", works ? Effect.AT_RISK : atNextStart(brokers), brokers, what,
+            Action.of(Type.CHANGE_SETTING, brokers, "Put controller back into process.roles, and its listener into listeners. "
+                + "To retire a controller, first take it out with kafka-metadata-quorum.sh remove-controller.")));
+    }
+
+    /**
+     * Only a leader can record a new address. A candidate needs to reach the others, but need not be reachable itself, so one
+     * voter that has moved can still win with the votes of those that have not.
+     */
+    private void movedVoters(List<Voter> voters) {
+        List<Voter> moved = voters.stream().filter(this::hasOtherPort).toList();
+        int reachable = voters.size() - moved.size();
+        if (moved.isEmpty() || reachable + 1 > voters.size() / 2) {
+            return;
+        }
+        List<Integer> ids = moved.stream().map(Voter::id).toList();
+        String recorded = English.and(moved.stream().map(voter -> voter.endpoints().get(0)).toList());
+        String all = voters.stream().map(voter -> Integer.toString(voter.id())).collect(Collectors.joining(","));
+        found.add(Problem.ofNodes("N02", atNextStart(ids), ids, "no leader can be elected, because the voters look for each "
+            + "other at " + recorded + ", and their settings have other ports", Action.of(Type.CHANGE_SETTING, ids,
+                "Put the old port of the controller listener back, and change it on one controller at a time while the quorum "
+                    + "has a leader. If that is not possible, `kraft-audit recover --voters " + all + "` can give them new "
+                    + "addresses.")));
+    }
+
+    /** Another host can be an alias, so only another port on the same host counts. */
+    private boolean hasOtherPort(Voter voter) {
+        return !voter.endpoints().isEmpty() && voter.endpoints().stream().allMatch(recorded -> accepted(voter.id())
+            .flatMap(node -> node.address(recorded.name())).filter(own -> isOtherPort(own, recorded)).isPresent());
+    }
+
+    private static boolean isOtherPort(Endpoint own, Endpoint recorded) {
+        return (own.host().isEmpty() || own.host().equals(recorded.host())) && own.port() != recorded.port();
+    }
+
+    private void replicasWithoutRole(NodeSettings node) {
+        if (node.given().isBroker() || !node.given().isController() || accepted(node.id()).isEmpty()) {
+            return;
+        }
+        boolean registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER))
+            .anyMatch(broker -> broker.nodeId() == node.id());
+        long replicas = !registered ? 0 : analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
+            .filter(partition -> partition.partitionState().replicas().has(node.id())).count();
+        Optional<BrokerCopy> copy = analysis.replicas().node(node.id());
+        if (replicas > 0 && copy.isPresent()) {
+            found.add(Problem.of("N15", atNextStart(List.of(node.id())), copy.get(), "it has " + Names.count(replicas, "replica")
+                + ", but process.roles lacks broker, so nothing serves them", Action.of(Type.CHANGE_SETTING,
+                    "Put broker back into process.roles. To retire the broker, first move its replicas with "
+                        + "kafka-reassign-partitions.sh.")));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import kraftaudit.audit.Captures;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three combined nodes of a dynamic quorum that were stopped in order, and whose settings or files were changed since. */
+class MembershipTest {
+    private Path capture;
+
+    @BeforeEach
+    void copy(@TempDir Path folder) throws IOException {
+        capture = folder.resolve("capture");
+        Samples.copy(Captures.folder("orderly-end"), capture);
+    }
+
+    private void set(int node, String... lines) throws IOException {
+        Files.writeString(capture.resolve("node" + node + "/server.properties"), "\n" + String.join("\n", lines) + "\n",
+            StandardOpenOption.APPEND);
+    }
+
+    private void listen(int node, String listeners) throws IOException {
+        set(node, "listeners=" + listeners, "advertised.listeners=" + listeners);
+    }
+
+    private void onlyBroker(int node) throws IOException {
+        set(node, "process.roles=broker");
+        listen(node, "PLAINTEXT://127.0.0.1:2245" + node);
+    }
+
+    private void move(int node) throws IOException {
+        listen(node, "CONTROLLER://127.0.0.1:2299" + node + ",PLAINTEXT://127.0.0.1:2245" + node);
+    }
+
+    private String said(String command) {
+        return Ran.run(command, capture.toString()).flat();
+    }
+
+    @Test
+    void aMajorityWithoutTheControllerRoleElectsNobody() throws IOException {
+        onlyBroker(3);
+        assertTrue(said("audit").startsWith("AT RISK Node 3 is a voter, but process.roles lacks controller"), said("audit"));
+        onlyBroker(2);
+        assertTrue(said("audit").startsWith("DOWN Nodes 2 and 3 are voters"), said("audit"));
+    }
+
+    @Test
+    void oneVoterAtItsOldPortIsEnoughForAnElection() throws IOException {
+        move(1);
+        move(2);
+        assertFalse(said("audit").contains("No leader can be elected"), said("audit"));
+        move(3);
+        assertTrue(said("audit").contains("No leader can be elected, because the voters look for each other"), said("audit"));
+    }
+
+    @Test
+    void aNodeWithoutTheBrokerRoleServesNoReplica() throws IOException {
+        set(1, "process.roles=controller");
+        listen(1, "CONTROLLER://127.0.0.1:22401");
+        assertTrue(said("partitions").contains("process.roles lacks broker"), said("partitions"));
+        assertFalse(said("partitions").contains("broker 1 starts."), said("partitions"));
+    }
+
+    @Test
+    void twoBrokersCannotShareTheirAddress() throws IOException {
+        set(2, "advertised.listeners=CONTROLLER://127.0.0.1:22402,PLAINTEXT://127.0.0.1:22451");
+        assertTrue(said("audit").contains("to other brokers, and so does broker"), said("audit"));
+    }
+
+    @Test
+    void aMinorityWithoutSuperUsersIsOnlyARisk() throws IOException {
+        set(2, "super.users=User:admin");
+        assertTrue(said("audit").startsWith("AT RISK") && !said("partitions").contains("REFUSES"), said("partitions"));
+        set(3, "super.users=User:admin");
+        assertTrue(said("audit").startsWith("DOWN The controllers cannot elect a leader"), said("audit"));
+    }
+
+    @Test
+    void diskCountsForeignFilesAtAnyDepth() throws IOException {
+        Path backup = Files.createDirectories(capture.resolve("node1/data/backup/monday"));
+        try (RandomAccessFile dump = new RandomAccessFile(backup.resolve("java.hprof").toFile(), "rw")) {
+            dump.setLength(200_000_000);
+        }
+        assertTrue(said("disk").contains("200 MB belong to no partition"), said("disk"));
+    }
+}
