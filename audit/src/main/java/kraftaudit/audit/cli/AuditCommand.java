@@ -365,7 +365,7 @@ final class AuditCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         if (capture.capture().directories().isEmpty()) {
-            print(WithoutDirectories.text(capture, period, details, output().style()));
+            print(WithoutDirectories.text(capture, upgrade.flatMap(Release::parse), period, details, output().style()));
             return ExitCode.INPUT;
         }
         AuditReport report = Rules.check(capture);

@@ -39,6 +39,7 @@ final class UnusedSettings {
         NO_OWNER("for which it is not clear which node uses it", "for which it is not clear which nodes use them"),
         DIFFERS("which differs from another settings file of its node", "which differ from other settings files of their nodes"),
         UNREADABLE("which could not be read", "which could not be read"),
+        EMPTY("in which no setting of a node was found", "in which no setting of a node was found"),
         LINK("which is a symbolic link and is not followed (give the file as a PATH)",
             "which are symbolic links and are not followed (give the files as PATHs)");
 
@@ -108,7 +109,10 @@ final class UnusedSettings {
         if (reading.value().isEmpty()) {
             return Optional.of(Reason.UNREADABLE);
         }
-        if (!NodeCopies.isAboutKafka(reading) || examined.contains(reading.value().get().values())) {
+        if (!NodeCopies.isAboutKafka(reading)) {
+            return file.name().endsWith(".properties") ? Optional.of(Reason.EMPTY) : Optional.empty();
+        }
+        if (examined.contains(reading.value().get().values())) {
             return Optional.empty();
         }
         boolean hasNoOwner = file.kind() == FileKind.FOREIGN || use.withoutOwner().contains(file.name());

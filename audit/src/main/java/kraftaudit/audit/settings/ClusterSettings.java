@@ -19,9 +19,18 @@ public record ClusterSettings(SortedMap<Integer, NodeSettings> byId) {
     public static ClusterSettings of(Analysis analysis) {
         return analysis.derived(ClusterSettings.class, self -> {
             SortedMap<Integer, NodeSettings> byId = new TreeMap<>();
-            self.settings().forEach((id, settings) -> byId.put(id, NodeSettings.of(id, settings, Releases.of(self, id))));
+            self.settings().forEach((id, settings) -> byId.put(id,
+                new NodeSettings(id, settings, Releases.of(self, id), aboutFile(self, id))));
             return new ClusterSettings(Collections.unmodifiableSortedMap(byId));
         });
+    }
+
+    /** What is odd about a readable file as a whole, and not about one key, is its encoding. */
+    private static List<Doubt> aboutFile(Analysis analysis, int node) {
+        boolean misread = analysis.nodes().stream().filter(copy -> copy.id() == node)
+            .flatMap(copy -> copy.settingsFile().stream()).filter(file -> file.value().isPresent())
+            .flatMap(file -> file.oddities().stream()).anyMatch(oddity -> oddity.field().isEmpty());
+        return misread ? List.of(new Doubt(Doubt.Kind.ENCODING, "")) : List.of();
     }
 
     /** Whether it is neither shown that Kafka accepts the settings of a node, nor that it refuses a value in them. */

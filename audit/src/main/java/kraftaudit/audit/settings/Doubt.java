@@ -17,7 +17,9 @@ public record Doubt(Kind kind, String key) {
         /** Kafka checks the value in a way that is not repeated here. */
         NOT_CHECKED,
         /** The node has settings that the copy does not show. */
-        LEFT_OUT
+        LEFT_OUT,
+        /** Kafka misreads the file as it is here, but the copying may have changed its encoding. */
+        ENCODING
     }
 
     /** What was not examined, as a noun phrase. */
@@ -28,6 +30,7 @@ public record Doubt(Kind kind, String key) {
             case CLASS -> "the class that " + key + " names";
             case NOT_CHECKED -> "the value of " + key;
             case LEFT_OUT -> "the settings that the copy does not show";
+            case ENCODING -> "whether the file has the same encoding on the node, where Kafka would misread it";
         };
     }
 }

@@ -3,6 +3,7 @@ package kraftaudit.audit.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.settings.Values.Stop;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
@@ -15,16 +16,17 @@ public final class NodeSettings {
     private final Acceptance acceptance;
     private final List<Values> readings;
 
-    private NodeSettings(int id, ServerSettings given, Releases releases) {
+    NodeSettings(int id, ServerSettings given, Releases releases, List<Doubt> aboutFile) {
         this.id = id;
         this.given = given;
         this.releases = releases;
         readings = Values.of(given, releases.possible());
-        acceptance = Acceptance.of(readings);
+        Acceptance ofValues = Acceptance.of(readings);
+        acceptance = new Acceptance(ofValues.refusals(), Stream.concat(ofValues.doubts().stream(), aboutFile.stream()).toList());
     }
 
     public static NodeSettings of(int id, ServerSettings given, Releases releases) {
-        return new NodeSettings(id, given, releases);
+        return new NodeSettings(id, given, releases, List.of());
     }
 
     private interface Question<T> {

@@ -8,8 +8,9 @@ import kraftaudit.audit.settings.Values.Stop;
 
 /** Values that KafkaConfig accepts, and with which a part of the node then fails to start. The start campaign tries each. */
 final class UseChecks {
-    static final List<Check> ALL = List.of(UseChecks::ports, UseChecks::authorizer, UseChecks::superUsers,
-        UseChecks::recordingLevel, UseChecks::compactionLag, UseChecks::tieredStorage, UseChecks::directories);
+    static final List<Check> ALL = List.of(UseChecks::ports, UseChecks::advertisedPorts, UseChecks::authorizer,
+        UseChecks::superUsers, UseChecks::recordingLevel, UseChecks::compactionLag, UseChecks::tieredStorage,
+        UseChecks::directories);
 
     private static final int HIGHEST_PORT = 65_535;
     private static final String AUTHORIZER = "authorizer.class.name";
@@ -25,9 +26,23 @@ final class UseChecks {
 
     private static void ports(Values values) throws Stop {
         for (Listener listener : Listener.parse(values, Listener.BOUND)) {
-            require(listener.port() >= 0 && listener.port() <= HIGHEST_PORT, Listener.BOUND,
-                "listeners has the port " + listener.port() + ", but ports end at " + HIGHEST_PORT);
+            requirePort(Listener.BOUND, listener);
         }
+    }
+
+    /** A registration has 16 bits for a port. A node registers only the listeners of its own roles. */
+    private static void advertisedPorts(Values values) throws Stop {
+        for (Listener listener : Listener.parse(values, Listener.ADVERTISED)) {
+            boolean ofController = Listener.controllerNames(values).contains(listener.name());
+            if (ofController ? values.isController() : values.isBroker()) {
+                requirePort(Listener.ADVERTISED, listener);
+            }
+        }
+    }
+
+    private static void requirePort(String key, Listener listener) throws Stop {
+        require(listener.port() >= 0 && listener.port() <= HIGHEST_PORT, key,
+            key + " has the port " + listener.port() + ", but ports end at " + HIGHEST_PORT);
     }
 
     private static void authorizer(Values values) throws Stop {

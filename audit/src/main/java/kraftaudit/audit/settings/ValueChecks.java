@@ -38,7 +38,8 @@ final class ValueChecks {
         String value = values.written(key);
         Optional<String> fault = fault(definition, value);
         if (fault.isPresent()) {
-            throw Values.wrong(key, key + " is " + Values.shown(value) + ", " + fault.get());
+            String cause = Values.isCut(value) ? " (Kafka takes the whole rest of the line as the value)" : "";
+            throw Values.wrong(key, key + " is " + Values.shown(value) + ", " + fault.get() + cause);
         }
         if (values.settings().value(key).isEmpty()) {
             throw Values.doubt(Doubt.Kind.PROVIDER, "");

@@ -1,6 +1,7 @@
 package kraftaudit.audit.settings;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +16,13 @@ final class Values {
     private static final String SHOWN = "[\\w.,:/@%#+() \\[\\]\"'-]{1,80}";
     /** Keys that are always taken from a text log, unless it prints null for them. */
     private static final List<String> NULL_IN_DUMP = List.of(Listener.ADVERTISED, Listener.BETWEEN_BROKERS, "log.dirs");
+
+    /** What the reader leaves of a comment, and of any other text that it drops from the end of a value. */
+    private static final String COMMENT = "# (more)";
+    private static final String MORE = "(more)";
+    /** Kafka looks up each word of these, so a second setting in one is never accepted. */
+    private static final List<String> NAMES = List.of(Listener.BETWEEN_BROKERS, Listener.BROKER_PROTOCOL, Listener.PROTOCOLS,
+        Listener.CONTROLLER_NAMES, "early.start.listeners", "metrics.recording.level", "sasl.mechanism.inter.broker.protocol");
 
     private final ServerSettings settings;
     private final Release release;
@@ -73,7 +81,24 @@ final class Values {
         if (value.isEmpty()) {
             return "empty";
         }
+        if (!isCut(value)) {
+            return plain(value);
+        }
+        boolean isComment = value.toLowerCase(Locale.ROOT).endsWith(COMMENT);
+        String kept = value.substring(0, value.length() - (isComment ? COMMENT : MORE).length()).trim();
+        if (kept.isEmpty()) {
+            return isComment ? "a comment" : "a text with a second setting in it";
+        }
+        return plain(kept) + " followed by " + (isComment ? "a comment" : "more text");
+    }
+
+    private static String plain(String value) {
         return value.matches(SHOWN) ? value : "a text that is not shown here";
+    }
+
+    /** The names of listeners are in upper case by the time they are shown. */
+    static boolean isCut(String value) {
+        return value.toLowerCase(Locale.ROOT).endsWith(MORE);
     }
 
     ServerSettings settings() {
@@ -139,7 +164,8 @@ final class Values {
     String whole(String key, String value) throws Stop {
         boolean isAddress = List.of(Listener.BOUND, Listener.ADVERTISED).contains(key)
             || key.startsWith("controller.quorum.") && behaves(Behaviour.MATCHES_WHOLE_ADDRESSES);
-        if (value.endsWith("(more)") && !isAddress) {
+        boolean isUnknownName = NAMES.contains(key) && !value.endsWith(COMMENT);
+        if (isCut(value) && !isAddress && !isUnknownName) {
             throw doubt(Doubt.Kind.NOT_CHECKED, key.startsWith("listener.name.") ? "a setting of one listener" : key);
         }
         return value;

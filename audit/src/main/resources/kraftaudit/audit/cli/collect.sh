@@ -146,7 +146,7 @@ surroundings() {
     printf '%s' "$empty"
     # These may lie outside the folders that were named.
     file=$(settings_file) && [ -r "$file" ] || return 0
-    # Without -r, read joins continued lines, as Kafka does.
+    # Without -r, read removes the backslashes of escapes, as Kafka does.
     harmless <"$file" | while read line; do
         case $line in log.dir[=:\ ]* | log.dirs[=:\ ]* | metadata.log.dir[=:\ ]*) printf '%s\n' "${line#*[=:]}" ;; esac
     done | tr , '\n' | while read -r folder; do
@@ -293,6 +293,46 @@ partitions() {
     echo end
 }
 
+# is_attribute TEXT: whether it ends with what stands before an equals sign in a distinguished name
+is_attribute() {
+    case $1 in *[:,+]*) ;; *) return 1 ;; esac
+    case $(printf '%s' "${1##*[:,+]}" | tr -d ' \t\\' | tr a-z A-Z) in
+        CN | OU | O | L | ST | S | C | DC | UID | STREET | E | EMAILADDRESS | SERIALNUMBER | SURNAME | GIVENNAME | T) ;;
+        OID.*[!0-9.]* | [0-9]*[!0-9.]*) return 1 ;;
+        OID.[0-9]* | [0-9]*) ;;
+        *) return 1 ;;
+    esac
+}
+
+# setting LINE: for Kafka, a comment or a second setting on the same line is a part of the value. Either can hold a password.
+# No harmless value has an equals sign, except for the distinguished names among the super users.
+setting() {
+    key=${1%%[!a-z0-9.]*}
+    value=${1#"$key"}
+    value=${value#"${value%%[!$blank]*}"}
+    value=${value#[=:]}
+    start=${1%"$value"} kept= mark=
+    case $value in
+        '#'*) value= mark=' # (more)' ;;
+        *[$blank]'#'*) value=${value%%[$blank]'#'*} mark=' # (more)' ;;
+    esac
+    # A blank or a colon can take the place of the equals sign.
+    for family in ssl. sasl. listener.name. delegation. password. zookeeper.ssl.; do
+        case $value in *[$blank]"$family"*) value=${value%%[$blank]"$family"*} mark=' (more)' ;; esac
+    done
+    while [ "$value" != "${value#*=}" ]; do
+        before=${value%%=*}
+        if [ "$key" = super.users ] && is_attribute "$before"; then
+            kept=$kept$before= value=${value#*=}
+        else
+            value=$kept${before%"${before##*[!$blank]}"} kept= mark=' (more)'
+            value=${value%"${value##*[$blank,;:{]}"}
+            break
+        fi
+    done
+    printf '%s\n' "$start$kept$value$mark"
+}
+
 # harmless: the lines of server.properties with harmless keys. An odd number of backslashes at the end continues a line.
 harmless() {
     # The number tells a reader which list of keys the file was filtered with.
@@ -300,17 +340,20 @@ harmless() {
     keys=' @KEYS@ '
     continued=
     cr=$(printf '\r') blank=$(printf ' \t\f')
-    while IFS= read -r line || [ -n "$line" ]; do printf '%s\n' "${line%"$cr"}"; done | tr '\r' '\n' | while IFS= read -r line; do
+    # The empty line at the end completes a last line that ends with a backslash.
+    { while IFS= read -r line || [ -n "$line" ]; do printf '%s\n' "${line%"$cr"}"; done; echo; } | tr '\r' '\n' |
+    while IFS= read -r line; do
         line=${line#"${line%%[!$blank]*}"}
         if [ -z "$continued" ]; then
             case $line in '' | '#'* | '!'*) continue ;; esac
+            whole=
             case $keys in *" ${line%%[!a-z0-9.]*} "*) keep=yes ;; *) keep= ;; esac
             case ${line#"${line%%[!a-z0-9.]*}"} in [A-Z_\\-]*) keep= ;; esac
         elif [ -n "$keep" ]; then
             # A backslash that was left at the end of a line must not bring the next setting along.
             case ${line%%[=:$blank]*} in
                 *[!a-zA-Z0-9._-]*) ;;
-                [a-z]*.*) case ${line#"${line%%[=:$blank]*}"} in '' | :[0-9]*) ;; *) keep= && echo '(next-line)' ;; esac ;;
+                [a-z]*.*) case ${line#"${line%%[=:$blank]*}"} in '' | :[0-9]*) ;; *) keep= && setting "$whole(next-line)" ;; esac ;;
             esac
         fi
         while :; do
@@ -319,14 +362,12 @@ harmless() {
             case $head in *://*) line="${head%://*}://(user)${line#*@}" ;; *) break ;; esac
         done
         ends=${line##*[!\\]}
-        # For Kafka, a comment or a second setting on the same line is a part of the value. Either can hold a password.
-        shown=$line
-        for rest in '#' ssl. sasl. listener.name. delegation. password. zookeeper.ssl.; do
-            case $shown in *[$blank]"$rest"*) shown="${shown%%[$blank]"$rest"*} (more)" ;; esac
-        done
-        [ -z "$keep" ] || printf '%s\n' "$shown"
-        [ "$shown" = "$line" ] || keep=
-        if [ $((${#ends} % 2)) = 1 ]; then continued=yes; else continued=; fi
+        if [ $((${#ends} % 2)) = 1 ]; then
+            continued=yes whole=$whole${line%?}
+        else
+            continued=
+            [ -z "$keep" ] || setting "$whole$line"
+        fi
     done
 }
 

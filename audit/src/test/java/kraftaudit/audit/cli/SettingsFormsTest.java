@@ -60,6 +60,9 @@ class SettingsFormsTest {
         "inter.broker.listener.name=controller | which is a listener of the controller",
         "listeners=PLAINTEXT://:9092,CONTROLLER://:9093 | it is only a broker",
         "advertised.listeners=OTHER://${env:HOST}:9092 | but has no listener of that name",
+        "advertised.listeners=PLAINTEXT://host:99999 | advertised.listeners has the port 99999",
+        "log.retention.hours=168 # a week | is 168 followed by a comment", "num.partitions=1ssl.key.password=x | is not a number",
+        "inter.broker.listener.name=PLAINTEXTssl.key.password=x | advertises no listener of that name",
         "'num.io.threads=2\\\nnum.network.threads=1' | which is not a number"})
     void whatKafkaRefusesIsNamed(String line, String words) throws IOException {
         append(line);
@@ -78,7 +81,12 @@ class SettingsFormsTest {
     @ValueSource(strings = {"KAFKA_NODE_ID=21", "export KAFKA_CFG_NODE_ID=\"21\"", "KAFKA_NODE_ID=21 # one for each",
         "{\"data\": {\"KAFKA_NODE_ID\": \"21\"}}",
         "{\"data\": {\"server.properties\": \"process.roles=broker\\nnode.id=21\"}}",
-        "data:\n  server.properties: |\n    node.id=21"})
+        "data:\n  server.properties: |\n    node.id=21", "PATH=/bin\0KAFKA_NODE_ID=21\0HOME=/\0",
+        "KAFKA_NODE_ID=21\nKAFKA_CFG_NODE_ID=11", "data:\n  KAFKA_NODE_ID: '21' # one for each",
+        "data:\n  server.properties: |\n    node.id=21\n  old.properties: |\n    node.id=11",
+        "data:\n  server.properties: \"process.roles=broker\\n\\\n    node.id=\\\n    \\ \\x321\\n\"\nkind: ConfigMap",
+        "data:\n  server.properties: 'process.roles=broker\n\n    node.id=21\n\n    '",
+        "items:\n- data:\n    node-21.properties: >-\n      process.roles=broker\n\n      node.id=21\n  kind: ConfigMap"})
     void variablesAndConfigMapsAreRead(String text) throws IOException {
         Files.writeString(settings, text);
         String said = said("audit");
@@ -90,12 +98,55 @@ class SettingsFormsTest {
     void anEncodingThatKafkaMisreadsIsNamed(String encoding, String words) throws IOException {
         Files.writeString(settings, "\ufeff" + Files.readString(settings), Charset.forName(encoding));
         assertTrue(said("audit").contains(words));
+        assertNotExamined("whether the file has the same encoding on the node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KAFKA_NODE_ID=$ID", "KAFKA_LISTENERS=PLAINTEXT://$(POD_IP):9092", "KAFKA_NUM_IO_THREADS=${N=8}",
+        "KAFKA_CFG_NODE_ID=11\nKAFKA_COMPRESSION_TYPE=none",
+        "data:\n  server.properties: |\n    node.id=11\n  client.properties: |\n    compression.type=none"})
+    void whatKafkaNeverSeesIsNotRefused(String text) throws IOException {
+        Files.writeString(settings, text);
+        String said = said("audit");
+        assertTrue(!said.contains("refuses") && !said.contains("node11/server.properties"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\1\2 \3"})
+    void aFileWithoutSettingsIsNotExamined(String text) throws IOException {
+        Files.writeString(settings, text);
+        assertNotExamined("node11/server.properties, in which no setting of a node was found");
+    }
+
+    @Test
+    void settingsAloneAreCheckedForTheReleaseOfAnUpgrade() throws IOException {
+        String file = write("alone/server.properties", EXAMPLE + "log.segment.bytes=1000").toString();
+        assertTrue(Ran.run("audit", file, "--upgrade-to", "4.4").flat().contains("Kafka 4.4 does not start with"));
+        assertTrue(Ran.run("audit", file, "--upgrade-to", "3.9").flat().contains("is one that Kafka 3.9 refuses"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"User:CN=a,OU=b c;User:CN=d, O=e,1.2.840.113549.1.9.1=#16",
+        "User\\:CN\\=a,\\\n  OU\\=b c;User:CN=d, O=e,1.2.840.113549.1.9.1=#16"})
+    void distinguishedNamesStayWhole(String users) throws Exception {
+        append("super.users=" + users);
+        Files.writeString(folder.resolve("collect.sh"), Ran.run("collect").out());
+        assertEquals(0, Shell.run("sh", folder, Map.of(), "sh collect.sh capture/node11 >node11.tar").code());
+        for (Path input : List.of(capture, folder.resolve("node11.tar"))) {
+            try (KraftAudit read = KraftAudit.read(input)) {
+                assertEquals("User:CN=a,OU=b c;User:CN=d, O=e,1.2.840.113549.1.9.1=#16",
+                    read.audit().clusters().get(0).analysis().settings().get(11).values().get("super.users"));
+            }
+        }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"super.users=User:admin;\\\nssl.truststore.password=CANARY",
         "super.users=User:admin;\\\n  ssl.key.password : CAN\\\n  CANARY",
         "advertised.listeners=SASL_SSL://admin:a@CANARY@host:9092", "super.users=User:admin ssl.key.password=CANARY",
+        "num.io.threads=2 password=CANARY", "broker.rack=a;ssl.key.password=CANARY", "num.partitions=1ssl.key.password=CANARY",
+        "metric.reporters=a.B \\\n password=\"CANARY\";", "log.retention.hours 1 confluent.license = CANARY",
+        "super.users=User:CN=a,OU=b password=CANARY", "super.users=User:CN=a,password=x;User:CANARY", "broker.rack=a CANARY==",
         "log.segment.bytes=1048576 # the password is CANARY"})
     void aPasswordInAHarmlessValueIsDropped(String lines) throws Exception {
         append(lines);
@@ -115,7 +166,8 @@ class SettingsFormsTest {
         Files.createDirectory(folder.resolve("data"));
         Files.writeString(folder.resolve("collect.sh"), Ran.run("collect").out());
         assertEquals(1, Shell.run("sh", folder, Map.of(), "sh collect.sh data capture/node11/server.properties >new.tar").code());
-        assertTrue(Ran.run("audit", folder.resolve("new.tar").toString()).flat().contains("num.io.threads is many"));
+        String said = Ran.run("audit", folder.resolve("new.tar").toString()).flat();
+        assertTrue(said.contains("num.io.threads is many") && said.contains("collect found no formatted log directory"), said);
     }
 
     @Test
@@ -199,6 +251,7 @@ class SettingsFormsTest {
         "server.properties | num.io.threads=many | server.properties, for which it is not clear",
         "old/server.properties | node.id=11 | old/server.properties, which differs from another settings file of its node",
         "node11/kafka.properties | node.id=11 | node11/kafka.properties and node11/server.properties, which differ",
+        "node11/configmap.yaml | 'data: {server.properties: node.id=11}' | node11/configmap.yaml, which could not be read",
         "node11/configmap.json | {\"data\": | node11/configmap.json, which could not be read"})
     void aFileThatIsNotUsedIsNamed(String name, String text, String words) throws IOException {
         write(name, text);

@@ -135,7 +135,8 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
     /** All log directories, that of the metadata log first. */
     public List<String> directories() {
         List<String> data = list(has("log.dirs") ? "log.dirs" : "log.dir");
-        boolean unresolved = Stream.of("metadata.log.dir", "log.dirs").anyMatch(key -> has(key) && value(key).isEmpty());
+        boolean unresolved = Stream.of("metadata.log.dir", "log.dirs").anyMatch(key -> has(key) && value(key).isEmpty())
+            || Stream.concat(list("metadata.log.dir").stream(), data.stream()).anyMatch(RestOfLine::hidesText);
         return unresolved ? List.of() : Stream.concat(list("metadata.log.dir").stream(), data.stream())
             .map(path -> path.replaceFirst("(?<=.)/$", "")).distinct().toList();
     }

@@ -1,17 +1,13 @@
 package kraftaudit.reader.identity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.ByteOrderMark;
@@ -24,15 +20,9 @@ import kraftaudit.reader.capture.ByteOrderMark;
 record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
     private static final String MARK_OF_COLLECT = "# kraft-audit collect: settings 2";
 
-    /** Those of the Apache and Confluent images, and with CFG those of Bitnami's. */
-    private static final Pattern VARIABLE = Pattern.compile(
-        "(?m)^[ \\t]*(?:export +|- +)?KAFKA_(?:CFG_)?([A-Z0-9_]+)"
-            + "[ \\t]*[=:][ \\t]*([\"']?)(.*?)\\2(?:[ \\t]+#.*)?[ \\t]*\\r?$");
     /** A line that begins with the name of a setting. A host name is followed by a port instead. */
     private static final Pattern SETTING = Pattern.compile("[ \\t\\f]*([a-z][\\w-]*(?:\\.[\\w-]+)+)[ \\t]*(?:=|:(?![0-9])| "
         + "\\S).*");
-    /** For Kafka, a comment or a second setting on the same line is a part of the value. Either can hold a password. */
-    private static final Pattern REST_OF_LINE = Pattern.compile("(?s)(?:^|\\s)(?:#|[a-z][\\w-]*+(?:\\.[\\w-]++)++\\s*+=).*");
     private static final Pattern USER_IN_URL = Pattern.compile("://[^,]*@");
 
     static SettingsText read(SmallFile file) throws SmallFile.Refused {
@@ -41,42 +31,19 @@ record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
         if (marked && SETTING.matcher(text.lines().findFirst().orElse("")).matches()) {
             file.wrong("", "no byte order mark", "a byte order mark, which Kafka takes for a part of the first key");
         }
-        if (text.stripLeading().startsWith("{")) {
-            text = fromConfigMap(text);
-        }
+        text = ConfigMap.isOne(text) ? ConfigMap.settings(text) : ImageVariables.onLines(text);
         Map<String, String> settings = properties(withoutSwallowedLines(text, file));
         // The images write the variables over what the file says.
-        List<MatchResult> variables = VARIABLE.matcher(text).results().toList();
-        variables.forEach(variable -> settings.put(key(variable.group(1)), variable.group(3)));
+        Map<String, String> variables = ImageVariables.settings(text);
+        settings.putAll(variables);
         // The @ stays, because Kafka refuses an address that has one.
         settings.replaceAll((key, value) -> USER_IN_URL.matcher(value).replaceAll("://@").trim());
-        settings.replaceAll((key, value) -> REST_OF_LINE.matcher(value).replaceFirst(" (more)").trim());
-        if (variables.stream().anyMatch(variable -> HarmlessKeys.contains(key(variable.group(1))))) {
+        settings.replaceAll(RestOfLine::dropped);
+        if (variables.keySet().stream().anyMatch(HarmlessKeys::contains)) {
             return new SettingsText(settings, ServerSettings.Form.VARIABLES);
         }
         return new SettingsText(settings, text.startsWith(MARK_OF_COLLECT) ? ServerSettings.Form.COLLECTED
             : ServerSettings.Form.FILE);
-    }
-
-    private static String key(String variable) {
-        return variable.toLowerCase(Locale.ROOT).replace("___", "-").replace('_', '.').replace("..", "_");
-    }
-
-    /** Its files, and its variables as lines. */
-    private static String fromConfigMap(String json) throws SmallFile.Refused {
-        StringBuilder lines = new StringBuilder();
-        try {
-            for (Map.Entry<String, JsonNode> entry : new ObjectMapper().readTree(json).path("data").properties()) {
-                if (entry.getKey().matches("(server|kafka|broker|controller)\\.(properties|config)")) {
-                    lines.append(entry.getValue().asText()).append('\n');
-                } else if (entry.getKey().matches("KAFKA_\\w+")) {
-                    lines.append(entry.getKey()).append('=').append(entry.getValue().asText().replace('\n', ' ')).append('\n');
-                }
-            }
-        } catch (IOException malformed) {
-            throw new SmallFile.Refused("", "Java properties or a ConfigMap", "malformed JSON");
-        }
-        return lines.toString();
     }
 
     /** After a backslash that was left at the end of a line, the next setting would become a part of a harmless value. */
@@ -103,7 +70,7 @@ record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
         return String.join("\n", lines);
     }
 
-    private static boolean isContinued(String line) {
+    static boolean isContinued(String line) {
         int backslashes = 0;
         while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
             backslashes++;

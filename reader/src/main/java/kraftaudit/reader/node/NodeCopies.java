@@ -81,9 +81,9 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
         return file.value().map(ServerSettings::directories).orElse(List.of());
     }
 
-    /** An env file or a ConfigMap can be about anything, such as the heap. */
+    /** An env file or a ConfigMap can be about anything, such as the heap. A failed copy can leave an empty file. */
     public static boolean isAboutKafka(FileReading<ServerSettings> file) {
-        return file.file().name().endsWith(".properties") || file.value().filter(found -> !found.values().isEmpty()).isPresent();
+        return file.value().map(found -> !found.values().isEmpty()).orElse(file.file().name().endsWith(".properties"));
     }
 
     /** Kafka's example is often copied by mistake. A node that really runs with it is node 1, and has no other node beside it. */
