@@ -20,6 +20,7 @@ import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
@@ -54,6 +55,9 @@ final class IdentityChecks {
             node.node().settings().ifPresent(checks::settings);
             checks.unlisted();
             node.node().missingDirectories().forEach(checks::missing);
+            if (!Migration.hasZooKeeper(node.node())) {
+                node.node().unformattedDirectories().forEach(checks::unformatted);
+            }
         }
         return checks.found;
     }
@@ -161,6 +165,23 @@ final class IdentityChecks {
         Problem problem = Problem.of("N01", Effect.REFUSES, node, "its log directory " + path + " did not exist when collect ran",
             Action.of(Type.REPAIR_FILES, "Check that Kafka does not see " + path + " either: collect may have run without that "
                 + "volume. " + mountOrFormat()));
+        found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
+    }
+
+    /** If the settings also leave out a directory that was copied, formatting would start the node without that data. */
+    private void unformatted(String path) {
+        List<String> leftOut = disks.stream().flatMap(disk -> disk.notes().stream()).map(CopyNotes::folder)
+            .filter(folder -> !node.node().configured().contains(folder)).toList();
+        String what = "its log directory " + path + " had no meta.properties when collect ran";
+        Action fix = Action.of(Type.REPAIR_FILES, "If a disk should be mounted at " + path + ", mount it. If it is a new one, "
+            + "move its contents away and format it: kafka-storage.sh format --ignore-formatted leaves the other directories as "
+            + "they are.");
+        if (!leftOut.isEmpty()) {
+            what += ", and its settings do not name " + English.and(leftOut) + ", where its data is";
+            fix = Action.of(Type.CHANGE_SETTING, "Name " + English.and(leftOut) + " in its settings in place of " + path
+                + ", unless Kafka sees that disk at another path than collect did. Do not format " + path + ".");
+        }
+        Problem problem = Problem.of("N01", Effect.REFUSES, node, what, fix);
         found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
     }
 

@@ -27,6 +27,11 @@ is_empty() {
     done
 }
 
+# is_unformatted FOLDER: one without any entry does not count, because an image has those where Kafka's volumes are mounted
+is_unformatted() {
+    [ -d "$1" ] && ! is_closed "$1" && [ ! -e "$1/meta.properties" ] && [ ! -L "$1/meta.properties" ] && [ -n "$(ls -A "$1")" ]
+}
+
 # is_missing PATH: test cannot tell that from a closed folder above it
 is_missing() {
     case $(ls -dL "$1" 2>&1 >/dev/null) in *'No such file or directory') ;; *) return 1 ;; esac
@@ -152,6 +157,7 @@ surroundings() {
     done | tr , '\n' | while read -r folder; do
         case $folder in /*) ;; *) continue ;; esac
         ! is_empty "$folder" || printf ' empty %s\n' "$(plain "${folder%/}")"
+        ! is_unformatted "$folder" || printf ' unformatted %s\n' "$(plain "${folder%/}")"
         ! is_missing "$folder" || printf ' missing %s\n' "$(plain "${folder%/}")"
     done
 }
@@ -452,7 +458,7 @@ collect() {
         logs=$(cd -- "$2" && pwd) || return 2
         shift 2
     fi
-    given=$# result=0 notes= settings= empty=
+    given=$# result=0 notes= settings= empty= reported=
     while [ "$given" -gt 0 ]; do
         if [ -f "$1" ] && [ -z "$settings" ] && [ "$# $empty" != '1 ' ]; then
             settings=$1 given=$((given - 1))
@@ -477,13 +483,17 @@ collect() {
                 [ "$directory" != "$folder" ] || found=empty
             fi
         done
-        [ -n "$found" ] || { no_log_directory "$folder"; return 2; }
+        if [ -z "$found" ]; then
+            no_log_directory "$folder"
+            reported=$folder result=1 empty="$empty unformatted $(plain "$folder")
+"
+        fi
         shift
         given=$((given - 1))
     done
     if [ $# = 0 ]; then
         # The settings and the text logs of a node that was never formatted are still worth an audit.
-        no_log_directory "$folder"
+        [ "$reported" = "$folder" ] || no_log_directory "$folder"
         [ -n "$settings" ] || return 2
         directory=$folder result=1
         text server.properties "$(harmless <"$settings")"

@@ -218,7 +218,7 @@ class CollectTest {
         Ended ended = collect(shell, settings.toString(), capture.resolve("node13").toString());
         assertEquals("0", ended.err() + ended.code());
         String packed = new String(ended.out(), StandardCharsets.ISO_8859_1);
-        assertTrue(packed.contains("node.id=13\nsuper.users = User:a;\\\nUser:b\0"));
+        assertTrue(packed.contains("node.id=13\nsuper.users = User:a;User:b\0"));
         assertFalse(packed.contains("CANARY") || packed.contains(Files.readString(
             capture.resolve("node13/data/clicks-0/00000000000000000000.log"), StandardCharsets.ISO_8859_1).substring(17, 70)));
         Ran ran = Ran.run("partitions", "--format=csv", folder.resolve("out.tar").toString(), capture.resolve("node1").toString(),

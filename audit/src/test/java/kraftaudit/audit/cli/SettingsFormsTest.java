@@ -170,6 +170,22 @@ class SettingsFormsTest {
         assertTrue(said.contains("num.io.threads is many") && said.contains("collect found no formatted log directory"), said);
     }
 
+    /** KafkaRaftServer refuses a log directory without meta.properties, whatever else it holds. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"README | @/capture/node11,@/other | '' | 0 | other had no meta.properties",
+        "README | @/capture/node11,@/other | other | 1 | other had no meta.properties",
+        "README | @/other | '' | 0 | node11/data, where its data is",
+        "lost+found | @/other | '' | 0 | other had no meta.properties"})
+    void collectNotesALogDirectoryThatIsNotFormatted(String entry, String directories, String argument, int code, String words)
+        throws Exception {
+        Files.createDirectories(folder.resolve("other").resolve(entry));
+        append("log.dirs=" + directories.replace("@", folder.toRealPath().toString()));
+        Files.writeString(folder.resolve("collect.sh"), Ran.run("collect").out());
+        assertEquals(code, Shell.run("sh", folder, Map.of(), "sh collect.sh capture/node11 " + argument + " >n.tar").code());
+        String said = Ran.run("audit", folder.resolve("n.tar").toString()).flat();
+        assertTrue(said.contains(words) && said.contains("N01"), said);
+    }
+
     @Test
     void settingsCountInAFolderOfArchivesToo() throws Exception {
         append("node.id=21");

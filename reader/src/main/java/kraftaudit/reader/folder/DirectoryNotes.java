@@ -20,10 +20,17 @@ import kraftaudit.reader.capture.FileNames;
  * @param folders      the folders in it, unless it has a listing of partition folders
  * @param emptyFolders paths on the node of empty folders that may be log directories
  * @param missing      paths that the settings name as log directories, and that did not exist where the script ran
+ * @param unformatted  paths on the node of folders that may be log directories, and that have something but no meta.properties
  */
 public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, List<Long> account, ListedFolder top,
-    ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing) {
+    ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing, List<String> unformatted) {
     private static final int LONGEST = 4 << 20;
+
+    /** Notes that name no unformatted folder. */
+    public DirectoryNotes(List<Long> space, String mount, List<Long> inodes, List<Long> account, ListedFolder top,
+        ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing) {
+        this(space, mount, inodes, account, top, log, folders, emptyFolders, missing, List.of());
+    }
 
     /** A line that is malformed is left out, since {@code df} and {@code ls} differ between systems. */
     public static DirectoryNotes read(CapturedFile file) {
@@ -40,7 +47,7 @@ public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, 
             space.map(words -> words[3]).orElse(""), numbers(lines, "inodes"), numbers(lines, "user"),
             folder("", values(lines, "top")), folder(FileNames.METADATA_FOLDER, values(lines, "log")),
             values(lines, "folder").toList(), values(lines, "empty").distinct().toList(),
-            values(lines, "missing").distinct().toList());
+            values(lines, "missing").distinct().toList(), values(lines, "unformatted").distinct().toList());
     }
 
     private static Stream<String> values(List<String> lines, String word) {

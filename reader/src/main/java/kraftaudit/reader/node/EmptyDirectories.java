@@ -45,4 +45,12 @@ final class EmptyDirectories {
             .flatMap(disk -> DirectoryNotes.read(disk.all(FileKind.COPY_NOTES).get(0)).missing().stream())
             .filter(path -> configured.contains(path) && !copied.contains(path)).distinct().toList();
     }
+
+    /** Those that were copied are left out, because their own files show what they lack. */
+    static List<String> unformatted(NodeCopy node) {
+        List<String> copied = node.disks().stream().flatMap(disk -> node.path(disk).stream()).toList();
+        return node.disks().stream().filter(disk -> disk.notes().isPresent())
+            .flatMap(disk -> DirectoryNotes.read(disk.all(FileKind.COPY_NOTES).get(0)).unformatted().stream())
+            .filter(path -> node.configured().contains(path) && !copied.contains(path)).distinct().toList();
+    }
 }

@@ -56,6 +56,11 @@ public record NodeCopy(List<Disk> disks, Optional<FileReading<ServerSettings>> s
         return EmptyDirectories.missing(this);
     }
 
+    /** The log directories in its settings in which {@code collect} found something, but no meta.properties. */
+    public List<String> unformattedDirectories() {
+        return EmptyDirectories.unformatted(this);
+    }
+
     /** Where a directory is on the node, if the capture tells. */
     public Optional<String> path(Disk disk) {
         return disk.notes().map(CopyNotes::folder).or(() -> configured().size() == 1 && disks.size() == 1
