@@ -1,6 +1,7 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,6 +17,8 @@ import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.state.Kind;
 
 /** N02 and N15: the roles and addresses in the settings, compared with what the metadata expects of each node. */
@@ -66,24 +69,39 @@ final class MembershipChecks {
                 + "To retire a controller, first take it out with kafka-metadata-quorum.sh remove-controller.")));
     }
 
-    /**
-     * Only a leader can record a new address. A candidate needs to reach the others, but need not be reachable itself, so one
-     * voter that has moved can still win with the votes of those that have not.
-     */
+    /** Only a leader can record a new address. */
     private void movedVoters(List<Voter> voters) {
         List<Voter> moved = voters.stream().filter(this::hasOtherPort).toList();
-        int reachable = voters.size() - moved.size();
-        if (moved.isEmpty() || reachable + 1 > voters.size() / 2) {
+        List<Integer> ids = moved.stream().map(Voter::id).toList();
+        if (quorum.worksWithout(ids)) {
             return;
         }
-        List<Integer> ids = moved.stream().map(Voter::id).toList();
+        boolean mayElect = ids.stream().anyMatch(id -> mayWin(id, ids));
         String recorded = English.and(moved.stream().map(voter -> voter.endpoints().get(0)).toList());
         String all = voters.stream().map(voter -> Integer.toString(voter.id())).collect(Collectors.joining(","));
-        found.add(Problem.ofNodes("N02", atNextStart(ids), ids, "no leader can be elected, because the voters look for each "
-            + "other at " + recorded + ", and their settings have other ports", Action.of(Type.CHANGE_SETTING, ids,
+        found.add(Problem.ofNodes("N02", mayElect ? Effect.AT_RISK : atNextStart(ids), ids,
+            (mayElect ? "an election may fail" : "no leader can be elected") + ", because the voters look for each other at "
+                + recorded + ", and their settings have other ports", Action.of(Type.CHANGE_SETTING, ids,
                 "Put the old port of the controller listener back, and change it on one controller at a time while the quorum "
                     + "has a leader. If that is not possible, `kraft-audit recover --voters " + all + "` can give them new "
                     + "addresses.")));
+    }
+
+    /** A candidate need not be reachable itself, but only gets the votes of those whose logs are not ahead of its own. */
+    private boolean mayWin(int candidate, List<Integer> moved) {
+        return quorum.worksWithout(quorum.voters().stream()
+            .filter(id -> id != candidate && (moved.contains(id) || isAhead(id, candidate))).toList());
+    }
+
+    private boolean isAhead(int voter, int candidate) {
+        Comparator<HeldOffsets> age = Comparator.comparingInt((HeldOffsets log) -> log.lastEpoch().orElse(-1))
+            .thenComparingLong(HeldOffsets::endOffset);
+        return log(voter).flatMap(own -> log(candidate).filter(other -> age.compare(own, other) > 0)).isPresent();
+    }
+
+    private Optional<HeldOffsets> log(int node) {
+        return analysis.replicas().node(node).flatMap(copy -> BrokerCopy.history(copy.node(), analysis.cluster()))
+            .map(CopyHistory::held);
     }
 
     /** Another host can be an alias, so only another port on the same host counts. */

@@ -54,11 +54,13 @@ class MembershipTest {
         assertTrue(said("audit").startsWith("DOWN Nodes 2 and 3 are voters"), said("audit"));
     }
 
+    /** Real Kafka elected nobody once two of three had moved. */
     @Test
-    void oneVoterAtItsOldPortIsEnoughForAnElection() throws IOException {
+    void aMajorityOnNewPortsIsReported() throws IOException {
         move(1);
+        assertFalse(said("audit").contains("look for each other"), said("audit"));
         move(2);
-        assertFalse(said("audit").contains("No leader can be elected"), said("audit"));
+        assertTrue(said("audit").contains("because the voters look for each other"), said("audit"));
         move(3);
         assertTrue(said("audit").contains("No leader can be elected, because the voters look for each other"), said("audit"));
     }

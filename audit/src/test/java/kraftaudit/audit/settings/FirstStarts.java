@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.upgrades.Release;
+import kraftaudit.written.Samples;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 
@@ -127,7 +128,8 @@ final class FirstStarts {
                 trial.set(node, "process.roles=broker", "listeners=" + ofBroker(trial, node));
             }
         }, BOTH, BOTH, BOTH);
-        run("two of three voters on new ports", trial -> move(runDynamic(trial), 2, 3), BOTH, "controller", "controller");
+        run("two of three voters on new ports", trial -> move(leaveBehind(runDynamic(trial), 2, 3), 2, 3), BOTH,
+            "controller", "controller");
         run("all voters on new ports", trial -> move(runDynamic(trial), 1, 2, 3), BOTH, "controller", "controller");
     }
 
@@ -140,6 +142,20 @@ final class FirstStarts {
             .map(node -> node + "@" + trial.address(node, 0) + ":" + new Uuid(7, node)).toList();
         runOnce(trial.setAll("controller.quorum.voters", "controller.quorum.bootstrap.servers=" + trial.address(1, 0))
             .formatAll("--initial-controllers=" + String.join(",", voters)));
+        return trial;
+    }
+
+    /** Makes sure that the logs of some controllers are shorter than that of the other, as chance often has it. */
+    private static Trial leaveBehind(Trial trial, int... nodes) throws Exception {
+        Path aside = trial.folder().resolveSibling(trial.folder().getFileName() + "-aside");
+        for (int node : nodes) {
+            Samples.copy(trial.data(node), aside.resolve("older" + node));
+        }
+        runOnce(trial);
+        for (int node : nodes) {
+            Files.move(trial.data(node), aside.resolve("newer" + node));
+            Files.move(aside.resolve("older" + node), trial.data(node));
+        }
         return trial;
     }
 
