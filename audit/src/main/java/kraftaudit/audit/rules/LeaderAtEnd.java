@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Severity;
@@ -37,7 +38,7 @@ final class LeaderAtEnd {
             report(verdict, Severity.IRREGULAR, input, quorum, failing(input, nodes));
         } else if (quorum.hasNoLeader() && !isShutDown(analysis, nodes) && !quorum.down().isEmpty()) {
             boolean sure = quorum.down().stream().noneMatch(id -> nodes.liveness(id) == Liveness.LOST_TAIL);
-            report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, quorum, down(nodes, sure));
+            report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, quorum, down(analysis, nodes, sure));
         }
     }
 
@@ -91,12 +92,27 @@ final class LeaderAtEnd {
                 + "cannot change anything without a leader. Do not format a controller."));
     }
 
-    private static Assessment down(Nodes nodes, boolean sure) {
+    /** The root cause that keeps a voter from starting. After a crash, the danger to the messages stays a diagnosis apart. */
+    private static Optional<Object> refusal(NextStart start, QuorumAtEnd quorum) {
+        if (start.problems().stream().anyMatch(problem -> problem.effect().forbidsStart())) {
+            return Optional.empty();
+        }
+        return start.problems().stream()
+            .filter(problem -> problem.effect() == Problem.Effect.REFUSES && quorum.down().contains(problem.node()))
+            .flatMap(problem -> problem.assessment().stream()).filter(assessment -> assessment.urgency() == Urgency.DOWN)
+            .map(Assessment::rootCause).findFirst();
+    }
+
+    private static Assessment down(Analysis analysis, Nodes nodes, boolean sure) {
         QuorumAtEnd quorum = nodes.quorum();
         String summary = sure ? "The quorum has no leader: " + reason(quorum) + "."
             : "The quorum has no leader if " + nodes.name(quorum.down()) + Names.verb(quorum.down().size(), "is", "are")
                 + " down, as the files suggest.";
-        return Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, summary).about(quorum.down())
+        Optional<Object> refusal = refusal(NextStart.of(analysis), quorum);
+        Object rootCause = refusal.isEmpty() ? Liveness.LOST_TAIL
+            : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));
+        return Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
+            .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because("A leader needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. "
                 + "Until there is one, no broker is fenced and no partition gets a new leader.")
             .needs(Action.start(quorum.down()));

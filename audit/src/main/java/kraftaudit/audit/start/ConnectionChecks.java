@@ -204,7 +204,7 @@ final class ConnectionChecks {
             return Optional.empty();
         }
         return node.given().leavesAtDefault(SUPER_USERS) ? Optional.of(Set.of())
-            : node.given().value(SUPER_USERS).map(Authorizer::principals);
+            : node.given().wholeValue(SUPER_USERS).map(Authorizer::principals);
     }
 
     private static boolean joinsTwo(String principal) {

@@ -87,6 +87,24 @@ class MembershipTest {
         assertTrue(said("audit").startsWith("DOWN The controllers cannot elect a leader"), said("audit"));
     }
 
+    /** For Kafka, ANONYMOUS is a super user here. We drop it together with what could be a password. */
+    @Test
+    void superUsersThatWereCutAreUnknown() throws IOException {
+        for (int node = 1; node <= 3; node++) {
+            set(node, "super.users=User:a password=secret;User:ANONYMOUS");
+        }
+        assertFalse(said("audit").contains("cannot elect a leader"), said("audit"));
+        assertTrue(said("access").contains("does not show super.users"), said("access"));
+    }
+
+    @Test
+    void aRefusalComesBeforeTheMissingLeaderThatFollowsFromIt() throws IOException {
+        set(2, "num.io.threads=0");
+        set(3, "num.io.threads=0");
+        String said = Ran.run("audit", capture.toString(), "--stopped=2,3").flat();
+        assertTrue(said.startsWith("DOWN Broker 2 refuses to start"), said);
+    }
+
     @Test
     void diskCountsForeignFilesAtAnyDepth() throws IOException {
         Path backup = Files.createDirectories(capture.resolve("node1/data/backup/monday"));

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * its place. {@code collect.sh} does the same on the node.
  */
 final class RestOfLine {
-    private static final String MORE = "(more)";
+    static final String MORE = "(more)";
     private static final String COMMENT = "# " + MORE;
 
     private static final Pattern START_OF_COMMENT = Pattern.compile("(?:^|\\s)#");

@@ -88,6 +88,11 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         return Optional.ofNullable(values.get(key)).filter(value -> !value.contains("${") && !value.contains("{{"));
     }
 
+    /** Also empty if the end of the value was dropped, because it could hold a secret. */
+    public Optional<String> wholeValue(String key) {
+        return value(key).filter(value -> !value.endsWith(RestOfLine.MORE));
+    }
+
     /** The parts between commas. */
     public List<String> list(String key) {
         return value(key).stream().flatMap(value -> Stream.of(value.split(","))).map(String::trim)

@@ -45,7 +45,7 @@ public record Authorizer(Optional<Set<String>> superUsers, Set<String> someSuper
     }
 
     private static Optional<String> setting(ServerSettings file, String key) {
-        return file.has(key) ? file.value(key) : Optional.of("");
+        return file.has(key) ? file.wholeValue(key) : Optional.of("");
     }
 
     private static boolean isStandard(ServerSettings file) {
