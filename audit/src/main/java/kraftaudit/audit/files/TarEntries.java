@@ -120,31 +120,7 @@ final class TarEntries {
             entry.setName("listing");
             target.budget().spend(name, entry.getSize());
         } else {
-            target.file(name, entry.getRealSize(), entry.isSparse() ? new Sparse(tar, entry) : tar::read,
-                entry.getLastModifiedTime());
-        }
-    }
-
-    /** Fast path only: the library hands out the zeros of a hole one by one, and an index is nearly all hole. */
-    private static final class Sparse implements UnpackedFolder.Content {
-        private final Tar tar;
-        private long beforeLastHole;
-
-        Sparse(Tar tar, TarArchiveEntry entry) throws IOException {
-            this.tar = tar;
-            this.beforeLastHole = entry.getOrderedSparseHeaders().stream().filter(part -> part.getNumbytes() > 0)
-                .mapToLong(part -> part.getOffset() + part.getNumbytes()).max().orElse(entry.getSize());
-        }
-
-        @Override
-        public int read(byte[] buffer) throws IOException {
-            if (beforeLastHole > 0) {
-                int read = tar.read(buffer);
-                beforeLastHole -= read;
-                return read;
-            }
-            System.arraycopy(UnpackedFolder.ZEROS, 0, buffer, 0, buffer.length);
-            return (int) tar.skip(buffer.length);
+            target.file(name, entry.getRealSize(), tar::read, entry.getLastModifiedTime());
         }
     }
 

@@ -21,7 +21,7 @@ import kraftaudit.reader.capture.Unpacker;
  */
 final class UnpackedFolder {
     static final String EMPTY = "an archive without entries";
-    static final byte[] ZEROS = new byte[1 << 16];
+    private static final byte[] ZEROS = new byte[1 << 16];
 
     private static final int DEEPEST = 64;
     private static final int LONGEST_NAME = 4096;

@@ -50,11 +50,8 @@ public final class Batches {
     private static final int LONGEST_WINDOW = 1 << 20;
 
     /** Where a batch of {@link IdleBatches#LENGTH} bytes has these 8 bytes if its record is a NoOp. */
-    static final int NO_OP_AT = 64;
-    static final long NO_OP = 0x0001_0801_1400_0000L;
-
-    /** After this many NoOps in a row, it pays to ask the {@link Marks} how far they go. */
-    private static final int FEW_NO_OPS = 4;
+    private static final int NO_OP_AT = 64;
+    private static final long NO_OP = 0x0001_0801_1400_0000L;
 
     /** Length of the shortest value: three numbers, and the tag buffer of a message without fields. */
     private static final int LEAST_VALUE = 4;
@@ -339,11 +336,7 @@ public final class Batches {
             int most = (Math.min(soundTo, windowTo) - next) / IdleBatches.LENGTH;
             // In a run, offsets follow each other.
             long wanted = most == 0 ? 0 : Math.max(0, to - Cursor.int64(window, at));
-            int passed = noOps(window, at, (int) Math.min(Math.min(most, FEW_NO_OPS), wanted));
-            if (passed == FEW_NO_OPS) {
-                int idle = (Math.min(soundTo, marks.idleUntil(next)) - next) / IdleBatches.LENGTH;
-                passed = (int) Math.max(passed, Math.min(idle, wanted));
-            }
+            int passed = noOps(window, at, (int) Math.min(most, wanted));
             if (passed == 0) {
                 return false;
             }

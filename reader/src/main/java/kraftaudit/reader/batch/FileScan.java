@@ -210,10 +210,6 @@ final class FileScan {
     // ---- records ----
 
     private void records() throws IOException {
-        int from = batches.batchPosition() + BatchHeader.LENGTH;
-        if (fast && !batches.isControl() && plainRecords.take(from, batches.position(), batches.count())) {
-            return;
-        }
         while (batches.nextRecord()) {
             if (!fast || !batches.isUsual() || !plainRecords.count(batches.key(), batches.version())) {
                 record(batches.at());

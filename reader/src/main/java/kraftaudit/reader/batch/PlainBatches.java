@@ -107,9 +107,6 @@ final class PlainBatches {
                 next += taken;
                 batches += taken;
                 end += taken * IdleBatches.LENGTH;
-                if (head.getLong(Batches.NO_OP_AT) == Batches.NO_OP) {
-                    fingerprints.marks.idle(at, end);
-                }
                 records.takeAgain(taken);
             }
             at = end;

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.reader.record.Cursor;
@@ -38,7 +37,6 @@ public final class EventDecoder {
     private final Events made = new Events(values);
     private final Set<Integer> seen = new HashSet<>();
     private final Map<Integer, Integer> unknownKept = new HashMap<>();
-    private final RepeatedRecords known = new RepeatedRecords();
     private boolean framed;
     private OptionalInt lastLevel = OptionalInt.empty();
 
@@ -82,12 +80,6 @@ public final class EventDecoder {
         int version = decoder.version().orElseThrow();
         Head head = new Head(apiKey, version, (byte) 0, false);
         int message = value.index();
-        Optional<Event> repeated = known.find(apiKey, start, value, at);
-        if (repeated.isPresent()) {
-            first(at, apiKey, version, events);
-            events.add(repeated.get());
-            return after(repeated.get(), head);
-        }
         if (!AUDITED.contains(apiKey) && apiKey != profile.apiKey()) {
             List<RecordSchema> layouts = withProfile.layouts(apiKey, version);
             byte length = layouts.isEmpty() ? 0 : skipLength(layouts.get(0), message - start);
@@ -130,9 +122,6 @@ public final class EventDecoder {
         Event event = made.data(at, apiKey == profile.apiKey() ? Events.CLUSTER_ID : apiKey, version);
         events.add(event);
         value.moveTo(message);
-        if (!decoder.odd()) {
-            known.keep(event, start, value);
-        }
         lookalike(at, apiKey, version, value, events);
         return after(event, head);
     }

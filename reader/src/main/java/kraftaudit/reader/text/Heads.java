@@ -9,7 +9,6 @@ import java.util.List;
  */
 final class Heads {
     private static final int LONGEST_NAME = 300;
-    private static final int USUAL_NAME = 80;
     private static final String BEFORE_TEXT = " - ";
     private static final boolean[] NAME_PARTS = new boolean[128];
 
@@ -82,7 +81,7 @@ final class Heads {
         if (close < 0 || line.charAt(close) != ')') {
             return -1;
         }
-        int open = lastParenthesis(line, close);
+        int open = line.lastIndexOf('(', close);
         int dot = line.indexOf('.', open);
         int space = line.indexOf(' ', open);
         // A logger is one word. If it has no package, it could also be a remark such as (epoch=3).
@@ -90,17 +89,6 @@ final class Heads {
             && Character.isLetter(line.charAt(open + 1));
         boolean isName = isWord && (dot > 0 && dot < close || endOfName(line, open + 1) == close);
         return isName && (open == 0 || line.charAt(open - 1) == ' ') ? open : -1;
-    }
-
-    /** Like {@link String#lastIndexOf}, which is several times slower than searching forwards. */
-    private static int lastParenthesis(String line, int before) {
-        int last = -1;
-        int next = line.indexOf('(', before - USUAL_NAME);
-        while (next >= 0 && next < before) {
-            last = next;
-            next = line.indexOf('(', next + 1);
-        }
-        return last >= 0 ? last : line.lastIndexOf('(', before);
     }
 
     /** The logger whose parenthesis is at a position. */
