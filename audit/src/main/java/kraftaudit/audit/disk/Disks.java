@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.Fate;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.OffsetCheckpoints;
@@ -21,8 +24,10 @@ import kraftaudit.replay.state.Entity;
 /** The log directories of the newest copy of each node, with their files and what the metadata says about them. */
 public final class Disks {
     private final Map<Disk, DirectoryFiles> files = new IdentityHashMap<>();
-    private final Map<Disk, List<Folder>> folders = new IdentityHashMap<>();
     private final List<NodeCopy> nodes;
+    private final Supplier<Replicas> replicas;
+    /** Null until it is asked for. */
+    private Map<Disk, List<Folder>> folders;
 
     /** A partition folder, with the partition of the metadata that it belongs to. */
     public record Folder(Replica replica, Optional<Entity> partition) {
@@ -52,13 +57,7 @@ public final class Disks {
     private Disks(Analysis analysis) {
         nodes = analysis.nodes();
         nodes.forEach(node -> node.disks().forEach(disk -> files.put(disk, new DirectoryFiles(disk))));
-        if (analysis.replicas().areExamined()) {
-            for (Outlook outlook : analysis.replicas().outlooks()) {
-                outlook.replicas().stream().filter(replica -> replica.folder().isPresent()).forEach(replica -> folders
-                    .computeIfAbsent(replica.disk().orElseThrow(), disk -> new ArrayList<>())
-                    .add(new Folder(replica, outlook.partition())));
-            }
-        }
+        replicas = analysis::replicas;
     }
 
     /** Worked out once for each analysis. */
@@ -70,8 +69,28 @@ public final class Disks {
         return files.get(disk);
     }
 
-    public List<Folder> folders(Disk disk) {
+    public synchronized List<Folder> folders(Disk disk) {
+        if (folders == null) {
+            folders = byDisk(replicas.get());
+        }
         return List.copyOf(folders.getOrDefault(disk, List.of()));
+    }
+
+    private static Map<Disk, List<Folder>> byDisk(Replicas replicas) {
+        Map<Disk, List<Folder>> byDisk = new IdentityHashMap<>();
+        if (replicas.areExamined()) {
+            for (Outlook outlook : replicas.outlooks()) {
+                outlook.replicas().stream().filter(replica -> replica.folder().isPresent()).forEach(replica -> byDisk
+                    .computeIfAbsent(replica.disk().orElseThrow(), disk -> new ArrayList<>())
+                    .add(new Folder(replica, outlook.partition())));
+            }
+        }
+        return byDisk;
+    }
+
+    /** Reads the folders and measures their files, so that another thread need not. */
+    public void measureAhead(BooleanSupplier wanted) {
+        files.values().forEach(directory -> directory.measureAhead(wanted));
     }
 
     /** The nodes of which the free space of every copied log directory is known. */

@@ -21,6 +21,12 @@ final class CopiedFiles implements FolderFiles {
     private final boolean clean;
     private final Map<Integer, LargestTimestamp> timestamps = new HashMap<>();
     private final long[] lengths;
+    /** Null until it is asked for. */
+    private FolderBytes bytes;
+
+    /** The lengths of the segments, and the sums of all files. */
+    record Sizes(long[] lengths, FolderBytes bytes) {
+    }
 
     /** @param clean whether the broker stopped in order */
     CopiedFiles(Path folder, List<Long> bases, boolean clean) {
@@ -30,6 +36,17 @@ final class CopiedFiles implements FolderFiles {
         this.clean = clean;
         lengths = new long[bases.size()];
         Arrays.fill(lengths, -1);
+    }
+
+    Sizes sizes() {
+        FolderBytes sums = bytes();
+        return new Sizes(lengths.clone(), sums);
+    }
+
+    /** Takes over what another object has measured in the same folder. */
+    void know(Sizes measured) {
+        System.arraycopy(measured.lengths(), 0, lengths, 0, lengths.length);
+        bytes = measured.bytes();
     }
 
     @Override
@@ -100,9 +117,16 @@ final class CopiedFiles implements FolderFiles {
         return names == null ? List.of() : Arrays.asList(names);
     }
 
-    /** The function {@code files} of {@code collect.sh} sorts files in the same way. */
     @Override
     public FolderBytes bytes() {
+        if (bytes == null) {
+            bytes = sumUp();
+        }
+        return bytes;
+    }
+
+    /** The function {@code files} of {@code collect.sh} sorts files in the same way. */
+    private FolderBytes sumUp() {
         long segments = 0;
         for (int i = 0; i < bases.size(); i++) {
             segments += length(i);
