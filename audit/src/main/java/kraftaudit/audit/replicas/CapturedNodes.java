@@ -144,7 +144,7 @@ public final class CapturedNodes {
         return files.flatMap(file -> names(file).stream()).collect(Collectors.toSet());
     }
 
-    /** The name of a file, and that of the variables which lie over it. */
+    /** The name of a settings file, and the names of the env files that override it. */
     private static List<String> names(FileReading<ServerSettings> file) {
         Stream<String> ofVariables = file.value().stream().flatMap(settings -> settings.overriddenIn().values().stream());
         return Stream.concat(Stream.of(file.file().name()), ofVariables).distinct().toList();

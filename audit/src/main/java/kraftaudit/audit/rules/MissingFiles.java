@@ -226,7 +226,7 @@ public final class MissingFiles {
                     "the node has run, and none of its log directories here has a metadata log");
             }
         }
-        // A disk that is not formatted is no copy, and only the settings beside it say whose it is.
+        // An unformatted disk has no meta.properties, so the loop above misses it. The settings beside it name its node.
         for (NodeCopy node : input.analysis().nodes()) {
             boolean voter = QuorumAtEnd.of(input.analysis()).voters().contains(node.id());
             if (voter && QuorumAtEnd.hasNoLog(input.analysis(), node.id()) && reported.add(node.id())) {

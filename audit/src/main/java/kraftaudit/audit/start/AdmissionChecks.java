@@ -63,7 +63,7 @@ final class AdmissionChecks {
 
     private void refuses(String what, Action fix) {
         Problem problem = Problem.of(RULE, Effect.REFUSES, node, what, fix);
-        found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
+        found.add(SettingsChecks.atItsNextStart(analysis, node, problem));
     }
 
     /** Only a text log can show such a release: the controller raises no level beyond what the registrations support. */

@@ -70,7 +70,7 @@ final class ConnectionChecks {
 
     /** What still works on a running node is left from the settings with which it was started. */
     private void add(Effect atStart, NodeSettings node, String what, String fix) {
-        boolean runs = analysis.replicas().node(node.id()).filter(copy -> SettingsChecks.seemsToRun(analysis, copy)).isPresent();
+        boolean runs = SettingsChecks.seemsToRun(analysis, node.id());
         found.add(problem(runs ? Effect.AT_RISK : atStart, node, what, fix));
     }
 

@@ -165,7 +165,7 @@ final class IdentityChecks {
         Problem problem = Problem.of("N01", Effect.REFUSES, node, "its log directory " + path + " did not exist when collect ran",
             Action.of(Type.REPAIR_FILES, "Check that Kafka does not see " + path + " either: collect may have run without that "
                 + "volume. " + mountOrFormat()));
-        found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
+        found.add(SettingsChecks.atItsNextStart(analysis, node, problem));
     }
 
     /** If the settings also leave out a directory that was copied, formatting would start the node without that data. */
@@ -182,7 +182,7 @@ final class IdentityChecks {
                 + ", unless Kafka sees that disk at another path than collect did. Do not format " + path + ".");
         }
         Problem problem = Problem.of("N01", Effect.REFUSES, node, what, fix);
-        found.add(SettingsChecks.seemsToRun(analysis, node) ? problem.atNextRestart() : problem);
+        found.add(SettingsChecks.atItsNextStart(analysis, node, problem));
     }
 
     private boolean isTwin(Disk disk) {

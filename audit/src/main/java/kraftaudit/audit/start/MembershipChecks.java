@@ -50,8 +50,7 @@ final class MembershipChecks {
 
     /** A node that runs still has the settings with which it was started. */
     private Effect atNextStart(List<Integer> nodes) {
-        boolean anyRuns = nodes.stream().flatMap(id -> analysis.replicas().node(id).stream())
-            .anyMatch(copy -> SettingsChecks.seemsToRun(analysis, copy));
+        boolean anyRuns = nodes.stream().anyMatch(id -> SettingsChecks.seemsToRun(analysis, id));
         return anyRuns ? Effect.AT_RISK : Effect.BROKEN;
     }
 

@@ -53,6 +53,16 @@ final class SettingsChecks {
         return found;
     }
 
+    /** A refusal, worded as a risk if the node is still running. */
+    static Problem atItsNextStart(Analysis analysis, BrokerCopy node, Problem refusal) {
+        return seemsToRun(analysis, node) ? refusal.atNextRestart() : refusal;
+    }
+
+    /** False for a node without a copy. */
+    static boolean seemsToRun(Analysis analysis, int node) {
+        return analysis.replicas().node(node).filter(copy -> seemsToRun(analysis, copy)).isPresent();
+    }
+
     static boolean seemsToRun(Analysis analysis, BrokerCopy node) {
         Liveness liveness = analysis.replicas().liveness(node.id());
         boolean ended = analysis.textLogs().ofNode(node.id()).stream()

@@ -145,7 +145,7 @@ final class FirstStarts {
         return trial;
     }
 
-    /** Makes sure that the logs of some controllers are shorter than that of the other, as chance often has it. */
+    /** Gives some controllers shorter logs than the remaining one, which an ordinary shutdown also often does. */
     private static Trial leaveBehind(Trial trial, int... nodes) throws Exception {
         Path aside = trial.folder().resolveSibling(trial.folder().getFileName() + "-aside");
         for (int node : nodes) {

@@ -3,6 +3,8 @@ package kraftaudit.reader.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.folder.DirectoryNotes;
 import kraftaudit.reader.identity.CopyNotes;
@@ -39,18 +41,19 @@ final class EmptyDirectories {
 
     /** If the volumes were mounted elsewhere for the copy, it means nothing that the paths in the settings did not exist. */
     static List<String> missing(NodeCopy node) {
-        List<String> configured = node.configured();
-        List<String> copied = node.disks().stream().flatMap(disk -> node.path(disk).stream()).toList();
-        return node.disks().stream().filter(disk -> disk.notes().map(CopyNotes::folder).filter(configured::contains).isPresent())
-            .flatMap(disk -> DirectoryNotes.read(disk.all(FileKind.COPY_NOTES).get(0)).missing().stream())
-            .filter(path -> configured.contains(path) && !copied.contains(path)).distinct().toList();
+        return noted(node, notes -> node.configured().contains(notes.folder()), DirectoryNotes::missing);
     }
 
-    /** Those that were copied are left out, because their own files show what they lack. */
     static List<String> unformatted(NodeCopy node) {
+        return noted(node, any -> true, DirectoryNotes::unformatted);
+    }
+
+    /** Directories in the settings that some notes list. Those that were copied are left out: their own files show more. */
+    private static List<String> noted(NodeCopy node, Predicate<CopyNotes> counts, Function<DirectoryNotes, List<String>> paths) {
+        List<String> configured = node.configured();
         List<String> copied = node.disks().stream().flatMap(disk -> node.path(disk).stream()).toList();
-        return node.disks().stream().filter(disk -> disk.notes().isPresent())
-            .flatMap(disk -> DirectoryNotes.read(disk.all(FileKind.COPY_NOTES).get(0)).unformatted().stream())
-            .filter(path -> node.configured().contains(path) && !copied.contains(path)).distinct().toList();
+        return node.disks().stream().filter(disk -> disk.notes().filter(counts).isPresent())
+            .flatMap(disk -> paths.apply(DirectoryNotes.read(disk.all(FileKind.COPY_NOTES).get(0))).stream())
+            .filter(path -> configured.contains(path) && !copied.contains(path)).distinct().toList();
     }
 }

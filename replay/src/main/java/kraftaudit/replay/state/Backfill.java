@@ -56,10 +56,10 @@ final class Backfill implements Edit.Sink {
         private boolean offline;
         private Patch others;
 
-        Touches(PartitionEdit edit) {
-            topicMost = edit.topicMost();
-            topicLeast = edit.topicLeast();
-            number = edit.partition();
+        Touches(long topicMost, long topicLeast, int number) {
+            this.topicMost = topicMost;
+            this.topicLeast = topicLeast;
+            this.number = number;
         }
 
         @Override
@@ -105,7 +105,7 @@ final class Backfill implements Edit.Sink {
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        Touches touches = touches(edit);
+        Touches touches = touches(edit.topicMost(), edit.topicLeast(), edit.partition());
         touches.created |= touches.changes == 0 && edit.creates();
         if (source.offset() == nextElection && edit.elects(unfenced) && (source.baseOffset() <= unfencedAt
             || source.offset() - unfencedAt >= EditReader.SPLIT)) {
@@ -140,10 +140,10 @@ final class Backfill implements Edit.Sink {
         }
     }
 
-    private Touches touches(PartitionEdit edit) {
-        Touches touches = partitions.get(edit);
+    private Touches touches(long topicMost, long topicLeast, int number) {
+        Touches touches = partitions.get(topicMost, topicLeast, number);
         if (touches == null) {
-            touches = new Touches(edit);
+            touches = new Touches(topicMost, topicLeast, number);
             partitions.put(touches);
             touched.add(touches);
         }
@@ -213,9 +213,7 @@ final class Backfill implements Edit.Sink {
 
     private void clear(PartitionEntity partition) {
         DirectoryId topic = partition.id().orElseThrow();
-        PartitionEdit named = new PartitionEdit();
-        named.begin(partition.topicMost(), partition.topicLeast(), partition.partition(), false);
-        touches(named).slots |= CLEARED;
+        touches(partition.topicMost(), partition.topicLeast(), partition.partition()).slots |= CLEARED;
         uncounted.computeIfAbsent(topic, id -> new HashMap<>())
             .put(partition.partition(), partition.partitionState().get(PartitionState.PARTITION_EPOCH));
     }

@@ -39,7 +39,10 @@ final class PartitionEdit {
     int pack(long[] heads, int head, Object[] values, int firstValue) {
         heads[head] = topicMost;
         heads[head + 1] = topicLeast;
-        heads[head + 2] = (long) partition << 32 | touched | (others == null ? 0 : HAS_OTHERS) | (creates ? CREATES : 0);
+        int flags = touched;
+        flags |= others == null ? 0 : HAS_OTHERS;
+        flags |= creates ? CREATES : 0;
+        heads[head + 2] = (long) partition << 32 | flags;
         int next = firstValue;
         for (int left = touched; left != 0; left &= left - 1) {
             values[next++] = given[Integer.numberOfTrailingZeros(left)];

@@ -19,9 +19,13 @@ final class PartitionIndex<T extends PartitionIndex.Key> {
     }
 
     /** The value for a partition, or null. */
-    @SuppressWarnings("unchecked")
     T get(PartitionEdit edit) {
-        return (T) values[place(edit.topicMost(), edit.topicLeast(), edit.partition())];
+        return get(edit.topicMost(), edit.topicLeast(), edit.partition());
+    }
+
+    @SuppressWarnings("unchecked")
+    T get(long topicMost, long topicLeast, int number) {
+        return (T) values[place(topicMost, topicLeast, number)];
     }
 
     /** Replaces any value for the same partition. */

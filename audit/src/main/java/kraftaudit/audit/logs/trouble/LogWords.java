@@ -249,7 +249,10 @@ public final class LogWords {
     }
 
     public static String times(long count) {
-        return count == 1 ? "once" : count == 2 ? "twice" : String.format(Locale.ROOT, "%,d times", count);
+        if (count == 1) {
+            return "once";
+        }
+        return count == 2 ? "twice" : String.format(Locale.ROOT, "%,d times", count);
     }
 
     private static <T> T last(List<T> list) {
