@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
  */
 public final class SecondThread implements Executor, AutoCloseable {
     /** How many steps the caller can be ahead. */
-    public static final int MOST_WAITING = 16;
+    public static final int MOST_WAITING = 4;
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> {
         Thread second = new Thread(work, "second");

@@ -50,23 +50,26 @@ final class EarlyHealth {
         if (from < 0 || !change.partition().isNamed()) {
             return;
         }
-        boolean dropped = isFailover(change, events);
         boolean doubt = !after.exists() || before.leader() == PartitionState.NOT_KNOWN
             && after.leader() != PartitionState.NOT_KNOWN
             && (change.election().isUnclean() || change.changesReplicas());
         if (!doubt && before.isrCount() < 0 && after.isrCount() >= 0) {
             boolean anew = change.election().isUnclean() || after.isrCount() == 1
                 && change.election() != PartitionChange.Election.NONE && after.eligible().count() > 0;
-            int fewest = Math.max(1, after.isrCount() + (dropped && !anew ? 1 : -1));
+            int fewest = Math.max(1, after.isrCount() + (!anew && isFailover(change, events) ? 1 : -1));
             if (fewest != before.replicaCount()) {
                 int least = minIsr.highest(state, change.partition(), before);
-                doubt = least == MinIsr.UNKNOWN || fewest < least || unsettled.contains(ConfigResource.ALL_BROKERS)
-                    || !unsettled.isEmpty() && unsettled.contains(ConfigResource.topic(change.partition().topic().name()));
+                doubt = least == MinIsr.UNKNOWN || fewest < least || isUnsettled(change.partition());
             }
         }
         if (doubt || partitions.contains(change.partition())) {
             doubt(change.partition(), change.at());
         }
+    }
+
+    private boolean isUnsettled(Entity partition) {
+        return !unsettled.isEmpty() && (unsettled.contains(ConfigResource.ALL_BROKERS)
+            || unsettled.contains(ConfigResource.topic(partition.topic().name())));
     }
 
     /** Whether the change follows from a broker that goes down in the same decision. */

@@ -19,6 +19,8 @@ import kraftaudit.replay.state.Value;
 
 /** Follows a walk and finds the {@link Health} of brokers and partitions. */
 public final class HealthObserver implements Observer {
+    private static final int AT_ONCE = 64;
+
     private final List<Episode> episodes = new ArrayList<>();
     private final List<Health.Count> counts = new ArrayList<>();
     private final BrokerHealth brokers = new BrokerHealth(episodes::add);
@@ -26,6 +28,8 @@ public final class HealthObserver implements Observer {
     private final EarlyHealth early;
     private final PartitionHealth partitions;
     private boolean hasPartitions;
+    /** Depends on all that is read ahead, so that the compiler keeps those reads. */
+    private int fetched;
 
     /** @param minIsrOfFile {@code min.insync.replicas} in the server.properties of a broker, where the capture has it */
     public HealthObserver(IntFunction<OptionalInt> minIsrOfFile) {
@@ -44,8 +48,8 @@ public final class HealthObserver implements Observer {
         brokers.decided(decision, state);
         List<Change> settings = settings(decision, state);
         List<PartitionChange> changes = decision.partitions();
-        for (int i = 0; i < changes.size(); i++) {
-            changed(state, changes.get(i));
+        for (int from = 0; from < changes.size(); from += AT_ONCE) {
+            changed(state, changes, from, Math.min(changes.size(), from + AT_ONCE));
         }
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
@@ -53,14 +57,29 @@ public final class HealthObserver implements Observer {
             // Incomplete settings can belong to any topic whose name is unknown.
             if (resource.isTopic() && !setting.entity().isIncomplete()) {
                 state.topic(resource.name()).map(state::partitions).orElse(List.of())
-                    .forEach(partition -> partitions.look(state, partition, null, cause));
+                    .forEach(partition -> partitions.look(state, partition, cause));
             } else if (minIsr.mayBeUncapped()) {
-                state.entities(Kind.PARTITION).forEach(partition -> partitions.look(state, partition, null, cause));
+                state.entities(Kind.PARTITION).forEach(partition -> partitions.look(state, partition, cause));
             } else {
                 partitions.lookAgain(state, cause);
             }
         }
         count(changes.isEmpty() ? decision.first() : changes.get(0).at());
+    }
+
+    /** The partitions of a large decision have left the processor's cache. It can wait for many of them at once. */
+    private void changed(ClusterState state, List<PartitionChange> changes, int from, int to) {
+        int read = 0;
+        for (int i = from; i < to; i++) {
+            read += changes.get(i).partition().hashCode();
+        }
+        for (int i = from; i < to; i++) {
+            read += minIsr.fetch(changes.get(i).partition());
+        }
+        fetched += read;
+        for (int i = from; i < to; i++) {
+            changed(state, changes.get(i));
+        }
     }
 
     private void changed(ClusterState state, PartitionChange change) {

@@ -21,10 +21,11 @@ final class MinIsr {
     static final String NAME = "min.insync.replicas";
     static final int UNKNOWN = 0;
     private static final int NOT_SET = -1;
+    private static final int NOT_READ = -2;
 
     private final IntFunction<OptionalInt> ofFile;
-    /** By the serial of a topic: its own setting, or null if that has to be looked up. */
-    private Integer[] ofTopics = {};
+    /** By the serial of a topic: its own setting, or {@link #NOT_READ}. */
+    private int[] ofTopics = {};
     private final Map<Integer, Integer> ofLeaders = new HashMap<>();
     private final Map<Integer, Long> uncappedUntil;
     private boolean assumed;
@@ -57,13 +58,13 @@ final class MinIsr {
 
     /** Call it when the setting may have changed anywhere. */
     void forget() {
-        Arrays.fill(ofTopics, null);
+        Arrays.fill(ofTopics, NOT_READ);
         ofLeaders.clear();
     }
 
     void forget(Entity topic) {
         if (topic.serial() < ofTopics.length) {
-            ofTopics[topic.serial()] = null;
+            ofTopics[topic.serial()] = NOT_READ;
         }
     }
 
@@ -109,12 +110,20 @@ final class MinIsr {
         return own == NOT_SET ? highest : own;
     }
 
+    /** Reads from memory what it knows of a partition's topic, and returns any number that depends on that. */
+    int fetch(Entity partition) {
+        int serial = partition.serial();
+        return serial < ofTopics.length ? ofTopics[serial] : 0;
+    }
+
     private int ofTopic(ClusterState state, Entity partition) {
         int serial = partition.serial();
         if (serial >= ofTopics.length) {
+            int known = ofTopics.length;
             ofTopics = Arrays.copyOf(ofTopics, 2 * serial);
+            Arrays.fill(ofTopics, known, ofTopics.length, NOT_READ);
         }
-        if (ofTopics[serial] == null) {
+        if (ofTopics[serial] == NOT_READ) {
             Entity topic = partition.topic();
             ofTopics[serial] = topic.isNamed() ? number(state.setting(ConfigResource.topic(topic.name()), NAME)) : UNKNOWN;
         }

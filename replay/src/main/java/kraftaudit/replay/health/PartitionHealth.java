@@ -53,8 +53,10 @@ final class PartitionHealth {
         if (change.election().isUnclean()) {
             unclean(change);
         }
-        if (change.after() == partition.partitionState() || state.doubtedBelow() > 0) {
-            look(state, partition, change, null);
+        if (state.doubtedBelow() > 0) {
+            look(state, partition, state.certain(partition), change, null);
+        } else if (change.isLatest()) {
+            look(state, partition, change.after(), change, null);
         }
     }
 
@@ -72,7 +74,7 @@ final class PartitionHealth {
     /** Looks again at all partitions that lack a replica. */
     void lookAgain(ClusterState state, Cause cause) {
         for (Entity partition : List.copyOf(tracks.keySet())) {
-            look(state, partition, null, cause);
+            look(state, partition, cause);
         }
     }
 
@@ -84,27 +86,26 @@ final class PartitionHealth {
             if (before.containsKey(partition)) {
                 tracks.put(partition, before.remove(partition));
             }
-            look(state, partition, null, cause);
+            look(state, partition, cause);
         });
         before.values().forEach(track -> close(track, new Cause(Cause.Type.GAP, -1, cause.at())));
     }
 
+    void look(ClusterState state, Entity partition, Cause cause) {
+        look(state, partition, state.certain(partition), null, cause);
+    }
+
     /** Takes either the change of this partition, or another cause. */
-    void look(ClusterState state, Entity partition, PartitionChange change, Cause other) {
-        PartitionState now = state.certain(partition);
+    private void look(ClusterState state, Entity partition, PartitionState now, PartitionChange change, Cause other) {
         int inSync = now.isrCount();
         boolean leaderless = now.leader() == PartitionState.NO_LEADER;
         boolean lacking = inSync >= 0 && inSync != now.replicaCount();
         Origin at = change != null ? change.at() : other.at();
         boolean tooFew = minIsr.mayBeUncapped() && minIsr.exceedsReplicas(state, partition, now, at);
         boolean well = !leaderless && !lacking && !tooFew && !now.isMoving();
-        Track track = well ? tracks.remove(partition) : tracks.get(partition);
+        Track track = well ? tracks.remove(partition) : tracks.computeIfAbsent(partition, any -> new Track());
         if (track == null) {
-            if (well) {
-                return;
-            }
-            track = new Track();
-            tracks.put(partition, track);
+            return;
         }
         track.lacking = !lacking ? null : track.lacking != null ? track.lacking : at;
         int least = (lacking || tooFew) && !leaderless ? minIsr.of(state, partition, now) : MinIsr.UNKNOWN;

@@ -6,24 +6,31 @@ import java.util.Set;
 /**
  * Finds out whether checkpoints hold exactly a state, without building a second one. Every record has to change nothing, and the
  * records have to name every value once, which a sum of hashes shows. A record that agreed in an earlier checkpoint still agrees
- * if its entity has the same values as then. Fast path only: if it says no, the two states are compared.
+ * if no record has edited its entity since. Fast path only: if it says no, the two states are compared.
  */
 final class Agreement implements Edit.Sink {
     private final ClusterState state;
     private final Set<String> ignored;
-    /** By the number that {@link KnownRecords} gave a record that agreed: its entity, the values that it had, and its hash. */
-    private Entity[] entities = new Entity[1 << 8];
-    private Object[] values = new Object[entities.length];
+    /** By the number that {@link KnownRecords} gave a record that agreed: the serial of its entity, and its hash. */
+    private int[] serials = new int[1 << 8];
     /** 0, which is never a hash, for all other records. */
-    private long[] hashes = new long[entities.length];
+    private long[] hashes = new long[serials.length];
     private int current;
     private boolean agrees;
     private long sum;
+    /** The sum for the whole state, and by serial what each entity adds to it. */
+    private long expected;
+    private long[] shares = new long[0];
+    private Edited edited;
 
     /** @param ignored attributes of the cluster as a whole that do not count */
     Agreement(ClusterState state, Set<String> ignored) {
         this.state = state;
         this.ignored = ignored;
+        this.edited = state.watch();
+        for (Kind kind : Kind.values()) {
+            state.all(kind).forEach(entity -> share(entity, of(entity)));
+        }
     }
 
     boolean isAbout(ClusterState other) {
@@ -34,15 +41,26 @@ final class Agreement implements Edit.Sink {
     void begin() {
         agrees = true;
         sum = 0;
+        if (edited.entities().isEmpty()) {
+            return;
+        }
+        for (NamedEntity entity : edited.entities()) {
+            share(entity, state.find(entity.target()) == entity ? of(entity) : 0);
+        }
         for (int number = 0; number < hashes.length; number++) {
-            if (hashes[number] != 0 && valuesOf(entities[number]) != values[number]) {
+            if (hashes[number] != 0 && edited.has(serials[number])) {
                 hashes[number] = 0;
             }
         }
+        edited = state.watch();
     }
 
-    private static Object valuesOf(Entity entity) {
-        return entity instanceof PartitionEntity partition ? partition.partitionState() : entity.values();
+    private void share(NamedEntity entity, long hash) {
+        if (entity.serial() >= shares.length) {
+            shares = Arrays.copyOf(shares, 2 * entity.serial());
+        }
+        expected += hash - shares[entity.serial()];
+        shares[entity.serial()] = hash;
     }
 
     /** Takes a record by its number. If it returns false, it needs the edit of that record next. */
@@ -57,10 +75,10 @@ final class Agreement implements Edit.Sink {
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        NamedEntity topic = state.findTopic(edit.topic());
-        PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.partition());
+        NamedEntity topic = state.findTopic(edit.key().topic());
+        PartitionEntity partition = topic == null ? null : topic.partitions().get(edit.key().partition());
         if (partition != null && edit.gives(partition.partitionState())) {
-            agreed(partition, mix(topic, edit.partition()));
+            agreed(partition, mix(topic, edit.key().partition()));
         } else {
             agrees = false;
         }
@@ -74,7 +92,7 @@ final class Agreement implements Edit.Sink {
         }
         NamedEntity entity = state.find(edit.target());
         if (entity == null || edit.effect() == RecordTypes.Effect.CLEARS_ELR || !entity.target().name()
-            .equals(edit.target().name()) || !edit.patch().on(entity.values()).differences().isEmpty()) {
+            .equals(edit.target().name()) || !edit.patch().fits(entity.values())) {
             agrees = false;
         } else {
             // A record of a setting, a quota or a credential has one attribute.
@@ -89,11 +107,9 @@ final class Agreement implements Edit.Sink {
         }
         if (current >= hashes.length) {
             hashes = Arrays.copyOf(hashes, 2 * current);
-            entities = Arrays.copyOf(entities, hashes.length);
-            values = Arrays.copyOf(values, hashes.length);
+            serials = Arrays.copyOf(serials, hashes.length);
         }
-        entities[current] = entity;
-        values[current] = valuesOf(entity);
+        serials[current] = entity.serial();
         hashes[current] = hash;
     }
 
@@ -104,14 +120,15 @@ final class Agreement implements Edit.Sink {
 
     /** Call it after the last record of each checkpoint. */
     boolean holds() {
-        for (Kind kind : Kind.values()) {
-            if (kind != Kind.FEATURE) {
-                for (NamedEntity entity : state.all(kind)) {
-                    sum -= kind.hasLooseAttributes() ? ofAttributes(entity, kind) : ofWhole(entity);
-                }
-            }
+        return agrees && sum == expected;
+    }
+
+    private long of(NamedEntity entity) {
+        Kind kind = entity.kind();
+        if (kind == Kind.FEATURE) {
+            return 0;
         }
-        return agrees && sum == 0;
+        return kind.hasLooseAttributes() ? ofAttributes(entity, kind) : ofWhole(entity);
     }
 
     private long ofAttributes(NamedEntity entity, Kind kind) {

@@ -1,9 +1,8 @@
 package kraftaudit.replay.state;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,11 +26,10 @@ final class Backfill implements Edit.Sink {
     private final ClusterState state;
     private final ClusterState beforeGap;
     private final Origin origin;
-    /** Both are emptied by {@link #start}. */
-    private List<Touches> touched = new ArrayList<>();
-    private PartitionIndex<Touches> partitions = new PartitionIndex<>();
-    /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
-    private int fetched;
+    /** Emptied by {@link #start}. */
+    private Touches touches;
+    /** For partitions whose records have fields without a slot, a patch that makes these unknown. */
+    private final Map<PartitionKey, Patch> others = new HashMap<>();
     private final Set<Object> created = new HashSet<>();
     private final Map<Integer, Patch> brokers = new HashMap<>();
     private final Set<String> cleared = new HashSet<>();
@@ -44,40 +42,6 @@ final class Backfill implements Edit.Sink {
     private long nextElection = -1;
     private boolean sound = true;
 
-    /** What the records did to one partition. */
-    private static final class Touches implements PartitionIndex.Key {
-        private final long topicMost;
-        private final long topicLeast;
-        private final int number;
-        private int slots;
-        private int changes;
-        private int elections;
-        private boolean created;
-        private boolean offline;
-        private Patch others;
-
-        Touches(long topicMost, long topicLeast, int number) {
-            this.topicMost = topicMost;
-            this.topicLeast = topicLeast;
-            this.number = number;
-        }
-
-        @Override
-        public long topicMost() {
-            return topicMost;
-        }
-
-        @Override
-        public long topicLeast() {
-            return topicLeast;
-        }
-
-        @Override
-        public int partition() {
-            return number;
-        }
-    }
-
     /**
      * @param state     of the checkpoint; it is changed
      * @param beforeGap an earlier state, for what an id stands for
@@ -87,6 +51,7 @@ final class Backfill implements Edit.Sink {
         this.state = state;
         this.beforeGap = beforeGap;
         this.origin = origin;
+        this.touches = new Touches(state.count(Kind.PARTITION));
     }
 
     @Override
@@ -95,31 +60,41 @@ final class Backfill implements Edit.Sink {
     }
 
     @Override
-    public void expect(PartitionEdit[] edits, int count) {
-        int read = 0;
-        for (int i = 0; i < count; i++) {
-            read += partitions.get(edits[i]) == null ? 0 : 1;
-        }
-        fetched += read;
+    public void expect(int[] hashes, int from, int to) {
+        touches.expect(hashes, from, to);
+    }
+
+    @Override
+    public void edit(PlainChanges changes, int index, Source source) {
+        int row = touches.rowOf(changes.topicMost(index), changes.topicLeast(index), changes.partition(index));
+        touches.mark(row, changes.touched(index));
+        count(row, Packed.toLeader(changes.leader(index)), source);
+        lastPartitionChange = source.offset();
     }
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        Touches touches = touches(edit.topicMost(), edit.topicLeast(), edit.partition());
-        touches.created |= touches.changes == 0 && edit.creates();
-        if (source.offset() == nextElection && edit.elects(unfenced) && (source.baseOffset() <= unfencedAt
-            || source.offset() - unfencedAt >= EditReader.SPLIT)) {
-            nextElection++;
-            touches.offline |= touches.elections == 0;
+        int row = touches.rowOf(edit.key());
+        touches.mark(row, edit.creates() ? PartitionState.ALL_SLOTS : edit.touched());
+        if (edit.creates() && touches.changes(row) == 0) {
+            touches.mark(row, Touches.CREATED);
         }
-        touches.slots |= edit.creates() ? -1 : edit.touched();
-        touches.changes++;
-        touches.elections += edit.sets(PartitionState.LEADER) ? 1 : 0;
-        for (int i = 0; i < edit.otherNames().size(); i++) {
-            touches.others = (touches.others == null ? new Patch(false) : touches.others).set(edit.otherNames().get(i),
-                Value.UNKNOWN);
+        count(row, edit.given().leader(), source);
+        if (edit.others() != null) {
+            Patch unknown = others.computeIfAbsent(edit.key(), key -> new Patch(false));
+            edit.others().names().forEach(name -> unknown.set(name, Value.UNKNOWN));
         }
         lastPartitionChange = edit.creates() ? -1 : source.offset();
+    }
+
+    /** @param leader {@link PartitionState#NOT_KNOWN} if the record sets none */
+    private void count(int row, int leader, Source source) {
+        if (source.offset() == nextElection && leader >= 0 && leader == unfenced && (source.baseOffset() <= unfencedAt
+            || source.offset() - unfencedAt >= EditReader.SPLIT)) {
+            nextElection++;
+            touches.mark(row, touches.elections(row) == 0 ? Touches.OFFLINE : 0);
+        }
+        touches.countChange(row, leader != PartitionState.NOT_KNOWN);
     }
 
     @Override
@@ -138,16 +113,6 @@ final class Backfill implements Edit.Sink {
         if (target.kind() == Kind.BROKER) {
             broker((Integer) target.facts(), edit, source);
         }
-    }
-
-    private Touches touches(long topicMost, long topicLeast, int number) {
-        Touches touches = partitions.get(topicMost, topicLeast, number);
-        if (touches == null) {
-            touches = new Touches(topicMost, topicLeast, number);
-            partitions.put(touches);
-            touched.add(touches);
-        }
-        return touches;
     }
 
     private void byId(Edit edit) {
@@ -191,7 +156,7 @@ final class Backfill implements Edit.Sink {
             return Optional.empty();
         }
         brokers.forEach((id, before) -> state.find(Target.of(Kind.BROKER, id)).apply(before, origin));
-        for (NamedEntity topic : state.topics()) {
+        for (NamedEntity topic : state.all(Kind.TOPIC)) {
             if (topic.isNamed() && topic.isIncomplete()) {
                 state.add(Target.of(Kind.CONFIG, ConfigResource.topic(topic.name())), Values.UNKNOWN);
             }
@@ -199,46 +164,52 @@ final class Backfill implements Edit.Sink {
                 topic.partitions().all().forEach(this::clear);
             }
         }
-        for (Touches touches : touched) {
-            DirectoryId id = new DirectoryId(touches.topicMost, touches.topicLeast);
-            if (!created.contains(id)) {
-                NamedEntity topic = state.findTopic(id);
-                undo(topic != null ? topic : state.add(Target.byId(Kind.TOPIC, id), Values.UNKNOWN), touches.number, touches);
-            }
+        int[] rows = touches.all();
+        for (int from = 0; from < rows.length; from += PlainChanges.AT_ONCE) {
+            undo(Arrays.copyOfRange(rows, from, Math.min(rows.length, from + PlainChanges.AT_ONCE)));
         }
-        touched = List.of();
-        partitions = new PartitionIndex<>();
+        touches = new Touches(0);
         return Optional.of(state);
     }
 
     private void clear(PartitionEntity partition) {
         DirectoryId topic = partition.id().orElseThrow();
-        touches(partition.topicMost(), partition.topicLeast(), partition.partition()).slots |= CLEARED;
+        touches.mark(touches.rowOf(partition.key()), CLEARED);
         uncounted.computeIfAbsent(topic, id -> new HashMap<>())
             .put(partition.partition(), partition.partitionState().get(PartitionState.PARTITION_EPOCH));
     }
 
-    private void undo(NamedEntity topic, int number, Touches touches) {
-        if (touches.created) {
-            state.forgetPartition(topic, number);
+    private void undo(int[] rows) {
+        int[] hashes = new int[rows.length];
+        for (int i = 0; i < rows.length; i++) {
+            hashes[i] = touches.key(rows[i]).hash();
+        }
+        state.expect(hashes, 0, hashes.length);
+        for (int row : rows) {
+            undo(touches.key(row), row);
+        }
+    }
+
+    private void undo(PartitionKey key, int row) {
+        PartitionEntity partition = state.findPartition(key);
+        if (partition == null) {
+            if (created.contains(key.topic())) {
+                return;
+            }
+            NamedEntity topic = state.findOrAdd(Target.byId(Kind.TOPIC, key.topic()), Values.UNKNOWN);
+            partition = state.addPartition(topic, key.partition(), PartitionState.UNKNOWN, origin);
+        }
+        if (touches.has(row, Touches.CREATED)) {
+            state.forgetPartition((NamedEntity) partition.topic(), key.partition());
             return;
         }
-        PartitionEntity partition = topic.partitions().get(number);
-        if (partition == null) {
-            partition = new PartitionEntity(topic, number, PartitionState.UNKNOWN, origin);
-            topic.partitions().put(number, partition);
+        PartitionState before = partition.partitionState()
+            .with(touches.slots(row), PartitionState.UNKNOWN, -touches.elections(row), -touches.changes(row));
+        if (touches.has(row, Touches.OFFLINE)) {
+            before = before.with(PartitionState.LEADER, PartitionState.NOBODY);
         }
-        Value[] slots = partition.partitionState().copyOfSlots();
-        slots[PartitionState.PARTITION_EPOCH] = PartitionEdit.plus(slots[PartitionState.PARTITION_EPOCH], -touches.changes);
-        slots[PartitionState.LEADER_EPOCH] = PartitionEdit.plus(slots[PartitionState.LEADER_EPOCH], -touches.elections);
-        for (int slot = 0; slot < slots.length; slot++) {
-            slots[slot] = (touches.slots & 1 << slot) != 0 ? Value.UNKNOWN : slots[slot];
-        }
-        if (touches.offline) {
-            slots[PartitionState.LEADER] = PartitionState.NOBODY;
-        }
-        Values others = partition.partitionState().others();
-        partition.reset(new PartitionState(slots, touches.others == null ? others : touches.others.on(others).after()));
+        Patch unknown = others.isEmpty() ? null : others.get(key);
+        partition.reset(unknown == null ? before : before.withOthers(unknown.on(before.others()).after()));
     }
 
     /** Call it when the state has reached the checkpoint. The records have set all other unknown values by then. */

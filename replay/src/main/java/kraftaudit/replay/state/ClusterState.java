@@ -17,9 +17,12 @@ public final class ClusterState {
     private long doubtedBelow;
     private final Map<Kind, Map<Object, NamedEntity>> byKey = new EnumMap<>(Kind.class);
     private final Map<String, NamedEntity> topicsByName = new HashMap<>();
-    /** The partitions that records have changed. */
-    private final PartitionIndex<PartitionEntity> recent = new PartitionIndex<>();
+    private final PartitionIndex index = new PartitionIndex();
+    /** The settings that were incomplete when they were added. */
+    private final Map<Object, NamedEntity> onceIncomplete = new HashMap<>();
     private int added;
+    /** Null until somebody asks for it. */
+    private Edited edited;
     /** All topics in the order of reports; empty if that has to be found out. */
     private List<NamedEntity> topics = List.of();
 
@@ -37,15 +40,28 @@ public final class ClusterState {
         if (kind == Kind.PARTITION) {
             return topics().stream().flatMap(topic -> topic.partitions().all().stream());
         }
-        return (kind == Kind.TOPIC ? topics().stream() : all(kind).stream().sorted(ClusterState::order)).map(Entity.class::cast);
+        return (kind == Kind.TOPIC ? topics() : sorted(kind)).stream().map(Entity.class::cast);
     }
 
     /** Kept, since reports need it several times. */
     List<NamedEntity> topics() {
         if (topics.isEmpty()) {
-            topics = all(Kind.TOPIC).stream().sorted(ClusterState::order).toList();
+            topics = sorted(Kind.TOPIC);
         }
         return topics;
+    }
+
+    private List<NamedEntity> sorted(Kind kind) {
+        return all(kind).stream().map(entity -> new Place(entity.nodeId(), entity.name(), entity)).sorted().map(Place::entity).toList();
+    }
+
+    /** What mostly decides the {@link #order}, at hand: in a large cluster, reading it from the entity takes most of the time. */
+    private record Place(int nodeId, String name, NamedEntity entity) implements Comparable<Place> {
+        @Override
+        public int compareTo(Place other) {
+            int order = nodeId == other.nodeId ? name.compareTo(other.name) : Integer.compare(nodeId, other.nodeId);
+            return order != 0 ? order : order(entity, other.entity);
+        }
     }
 
     /** The order of reports. */
@@ -155,30 +171,57 @@ public final class ClusterState {
         return byKey.get(Kind.TOPIC).get(id);
     }
 
-    /** The partition of a record, or null. */
-    PartitionEntity findPartition(PartitionEdit edit) {
-        PartitionEntity partition = recent.get(edit);
-        if (partition == null) {
-            NamedEntity topic = findTopic(edit.topic());
-            partition = topic == null ? null : topic.partitions().get(edit.partition());
-            if (partition != null) {
-                recent.put(partition);
-            }
-        }
+    /** The partition, or null. */
+    PartitionEntity findPartition(PartitionKey key) {
+        return index.get(key.topicMost(), key.topicLeast(), key.partition());
+    }
+
+    /** The partition of a change, or null. */
+    PartitionEntity findPartition(PlainChanges changes, int change) {
+        return index.get(changes, change);
+    }
+
+    /** See {@link Edit.Sink#expect}. */
+    void expect(int[] hashes, int from, int to) {
+        index.expect(hashes, from, to);
+    }
+
+    /** Growing step by step would take twice the memory. */
+    void makeRoom(int partitions) {
+        index.makeRoom(partitions);
+    }
+
+    PartitionEntity addPartition(NamedEntity topic, int number, PartitionState values, Origin origin) {
+        PartitionEntity partition = new PartitionEntity(topic, number, values, origin);
+        topic.partitions().put(number, partition);
+        index.put(partition);
+        edited(topic);
         return partition;
     }
 
-    /** The partition of a record if an earlier record has changed it; otherwise null. */
-    PartitionEntity recentPartition(PartitionEdit edit) {
-        return recent.get(edit);
+    /** Call it for every entity whose values a record has set. */
+    void edited(Entity entity) {
+        if (edited != null) {
+            edited.add(entity);
+        }
+    }
+
+    /** What is edited from now until the next call. */
+    Edited watch() {
+        edited = new Edited();
+        return edited;
     }
 
     void forgetPartition(NamedEntity topic, int number) {
         PartitionEntity partition = topic.partitions().get(number);
         if (partition != null) {
-            recent.remove(partition);
+            index.remove(partition);
             topic.partitions().remove(number);
         }
+    }
+
+    Stream<NamedEntity> incompleteConfigs() {
+        return onceIncomplete.values().stream().filter(Entity::isIncomplete);
     }
 
     /** Whether some topic is known only by its id. */
@@ -190,10 +233,13 @@ public final class ClusterState {
     NamedEntity add(Target target, Values unset) {
         NamedEntity entity = new NamedEntity(target, unset, ++added);
         NamedEntity replaced = byKey.get(target.kind()).put(target.key(), entity);
-        if (target.kind() == Kind.TOPIC) {
-            if (replaced != null) {
-                replaced.partitions().all().forEach(recent::remove);
-            }
+        if (replaced != null) {
+            release(replaced);
+        }
+        edited(entity);
+        if (target.kind() == Kind.CONFIG && entity.isIncomplete()) {
+            onceIncomplete.put(target.key(), entity);
+        } else if (target.kind() == Kind.TOPIC) {
             topics = List.of();
             if (target.isNamed()) {
                 topicsByName.put(target.name(), entity);
@@ -209,10 +255,23 @@ public final class ClusterState {
 
     void forget(Target target) {
         NamedEntity entity = byKey.get(target.kind()).remove(target.key());
-        if (entity != null && target.kind() == Kind.TOPIC) {
+        if (entity == null) {
+            return;
+        }
+        release(entity);
+        if (target.kind() == Kind.TOPIC) {
             topicsByName.remove(entity.name(), entity);
-            entity.partitions().all().forEach(recent::remove);
             topics = List.of();
+        }
+    }
+
+    /** The state no longer has this entity. */
+    private void release(NamedEntity entity) {
+        edited(entity);
+        if (entity.kind() == Kind.CONFIG) {
+            onceIncomplete.remove(entity.target().key());
+        } else if (entity.kind() == Kind.TOPIC) {
+            entity.partitions().all().forEach(index::remove);
         }
     }
 

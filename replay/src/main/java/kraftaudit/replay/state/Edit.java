@@ -6,14 +6,17 @@ record Edit(Target target, RecordTypes.Effect effect, Patch patch) {
     interface Sink {
         void edit(Edit edit, Source source);
 
-        /** The edit is valid only during the call. */
         void edit(PartitionEdit edit, Source source);
 
+        default void edit(PlainChanges changes, int index, Source source) {
+            edit(changes.edit(index), source);
+        }
+
         /**
-         * The first of these edits come next. Fast path only: the partitions of a large cluster do not fit in the
-         * processor's cache, and it can wait for many reads from memory at once if they are close together.
+         * The changes with the hashes {@code [from, to)} come next. Fast path only: the partitions of a large cluster do not fit
+         * in the processor's cache, and it can wait for many reads from memory at once if they are close together.
          */
-        default void expect(PartitionEdit[] edits, int count) {
+        default void expect(int[] hashes, int from, int to) {
         }
 
         /** @param known whether the type is known, so that the record is damaged or of a later version */

@@ -4,70 +4,72 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Edits that wait for their sink. Those of partitions lie in flat arrays, which pass quickly from one processor to another. */
+/** Edits that wait for their sink. Instances are used again. */
 final class EditGroup {
-    private static final int SIZE = 1024;
+    private static final int SIZE = 4096;
 
-    private final long[] heads = new long[PartitionEdit.HEAD * SIZE];
+    private final PlainChanges changes = new PlainChanges(SIZE);
     private final long[] offsets = new long[SIZE];
-    /** The source of the first record of each edit's batch. */
-    private final Source[] batches = new Source[SIZE];
-    private final Object[] values = new Object[PartitionEdit.MOST_VALUES * SIZE];
     private final List<Other> others = new ArrayList<>();
-    private int count;
-    private int valueCount;
+    /** Where the changes come from that are passed on next. */
+    private final Source passed = new Source(null);
+    /** Of the first change in the last batch; null if there is none. */
+    private Source batch;
+    private int size;
 
-    /** @param after how many edits of partitions come before it in its group */
+    /** @param after how many plain changes come before it in its group */
     private record Other(int after, Consumer<Edit.Sink> call) {
     }
 
-    void add(PartitionEdit edit, Source source) {
-        valueCount = edit.pack(heads, PartitionEdit.HEAD * count, values, valueCount);
-        boolean sameBatch = count > 0 && batches[count - 1].isInBatchOf(source);
-        batches[count] = sameBatch ? batches[count - 1] : source.copy();
-        offsets[count++] = source.offset();
+    /** Call {@link #added} after a change was added here. */
+    PlainChanges changes() {
+        return changes;
+    }
+
+    void added(Source source) {
+        int index = changes.count() - 1;
+        if (batch == null || !batch.isInBatchOf(source)) {
+            Source first = source.copy();
+            others.add(new Other(index, sink -> passed.moveTo(first)));
+            batch = first;
+        }
+        offsets[index] = source.offset();
+        size++;
     }
 
     void add(Consumer<Edit.Sink> call) {
-        others.add(new Other(count, call));
+        others.add(new Other(changes.count(), call));
+        size++;
     }
 
     boolean isFull() {
-        return count + others.size() >= SIZE;
+        return size == SIZE;
     }
 
-    /** @param next room for the edits that the sink is told to expect */
-    void passTo(Edit.Sink sink, PartitionEdit[] next) {
-        Source source = new Source(null);
-        int other = 0;
-        int value = 0;
-        for (int from = 0; from < count; from += next.length) {
-            int length = Math.min(next.length, count - from);
-            for (int i = 0; i < length; i++) {
-                value = next[i].unpack(heads, PartitionEdit.HEAD * (from + i), values, value);
-            }
-            sink.expect(next, length);
-            for (int i = 0; i < length; i++) {
-                other = passOthers(other, from + i, sink);
-                source.moveTo(batches[from + i], offsets[from + i]);
-                sink.edit(next[i], source);
-            }
+    void passTo(Edit.Sink sink) {
+        int next = 0;
+        for (Other other : others) {
+            pass(next, other.after(), sink);
+            next = other.after();
+            other.call().accept(sink);
         }
-        passOthers(other, count, sink);
+        pass(next, changes.count(), sink);
     }
 
-    /** Returns the first one that has to wait for more edits of partitions. */
-    private int passOthers(int first, int passed, Edit.Sink sink) {
-        int other = first;
-        while (other < others.size() && others.get(other).after() == passed) {
-            others.get(other++).call().accept(sink);
+    private void pass(int from, int to, Edit.Sink sink) {
+        for (int i = from; i < to; i++) {
+            if ((i & PlainChanges.AT_ONCE - 1) == 0) {
+                sink.expect(changes.hashes(), i, Math.min(changes.count(), i + PlainChanges.AT_ONCE));
+            }
+            passed.moveTo(offsets[i]);
+            sink.edit(changes, i, passed);
         }
-        return other;
     }
 
     void clear() {
-        count = 0;
-        valueCount = 0;
+        changes.clear();
         others.clear();
+        batch = null;
+        size = 0;
     }
 }

@@ -1,6 +1,5 @@
 package kraftaudit.replay.state;
 
-import java.util.Arrays;
 import java.util.function.Consumer;
 import kraftaudit.reader.threads.SecondThread;
 
@@ -11,17 +10,11 @@ import kraftaudit.reader.threads.SecondThread;
 final class EditQueue implements Edit.Sink, AutoCloseable {
     /** Used in turn: one is filled while the others wait. */
     private final EditGroup[] groups = new EditGroup[SecondThread.MOST_WAITING + 1];
-    private final PartitionEdit[] unpacked = new PartitionEdit[PartitionEdit.AT_ONCE];
     private int turn;
-    private EditGroup group = new EditGroup();
+    private EditGroup group;
     private Edit.Sink sink;
     /** Null if the sink works on the caller's thread. */
     private SecondThread second;
-
-    EditQueue() {
-        groups[turn] = group;
-        Arrays.setAll(unpacked, any -> new PartitionEdit());
-    }
 
     void useSecondThread() {
         second = second == null ? new SecondThread() : second;
@@ -30,6 +23,14 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
     /** The edits up to {@link #finish} are for this sink. */
     void begin(Edit.Sink receiver) {
         sink = receiver;
+        beginGroup();
+    }
+
+    private void beginGroup() {
+        if (groups[turn] == null) {
+            groups[turn] = new EditGroup();
+        }
+        group = groups[turn];
         group.clear();
     }
 
@@ -38,13 +39,23 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
         if (second != null) {
             second.finish();
         }
-        group.passTo(sink, unpacked);
+        group.passTo(sink);
+    }
+
+    /** Call {@link #added} after a change was added here. */
+    PlainChanges changes() {
+        return group.changes();
+    }
+
+    void added(Source source) {
+        group.added(source);
+        passIfFull();
     }
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        group.add(edit, source);
-        passIfFull();
+        Source kept = source.copy();
+        add(receiver -> receiver.edit(edit, kept));
     }
 
     @Override
@@ -70,20 +81,19 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
     }
 
     private void passIfFull() {
-        if (!group.isFull()) {
-            return;
+        if (group.isFull()) {
+            pass(group, sink);
         }
-        EditGroup full = group;
-        Edit.Sink receiver = sink;
+    }
+
+    private void pass(EditGroup full, Edit.Sink receiver) {
         if (second == null) {
-            full.passTo(receiver, unpacked);
+            full.passTo(receiver);
         } else {
-            second.execute(() -> full.passTo(receiver, unpacked));
+            second.execute(() -> full.passTo(receiver));
             turn = (turn + 1) % groups.length;
-            groups[turn] = groups[turn] == null ? new EditGroup() : groups[turn];
-            group = groups[turn];
         }
-        group.clear();
+        beginGroup();
     }
 
     @Override

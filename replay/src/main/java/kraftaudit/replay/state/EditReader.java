@@ -22,9 +22,9 @@ final class EditReader {
     private final RecordTypes types;
     private final Decoder decoder;
     private final long room;
+    private final boolean readsPartitions;
     private final DecodedRecord values = new DecodedRecord();
     private final PartitionBytes bytes = new PartitionBytes();
-    private final PartitionEdit partition = new PartitionEdit();
     private final EditQueue queue;
     private KnownRecords known;
     /** By the numbers of the known records; null for partitions. */
@@ -37,6 +37,7 @@ final class EditReader {
     EditReader(Schemas schemas, RecordTypes types, long checkpointLength, EditQueue queue) {
         this.schemas = schemas;
         this.types = types;
+        this.readsPartitions = types.of(Partitions.CHANGE).effect() == RecordTypes.Effect.PARTITION;
         this.decoder = new Decoder(schemas, false);
         this.room = Math.min(4 * checkpointLength + (1 << 20), Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 12));
         this.queue = queue;
@@ -65,7 +66,13 @@ final class EditReader {
                 reached.accept(reported);
             }
             while (in.nextRecord()) {
-                if (in.isControl() || !uncounted.has(in.offset())) {
+                if (!in.isControl() && uncounted.has(in.offset())) {
+                    continue;
+                }
+                if (in.key() == Partitions.CHANGE && readsPartitions && !thorough && bytes.readPlain(in, queue.changes())) {
+                    source.moveTo(in);
+                    queue.added(source);
+                } else {
                     record(in, source, queue);
                 }
             }
@@ -79,6 +86,9 @@ final class EditReader {
     /** @param origin what all its values get */
     ClusterState checkpoint(CheckpointFacts checkpoint, Origin origin) throws IOException {
         ClusterState state = new ClusterState(false);
+        if (readsPartitions) {
+            state.makeRoom(checkpoint.scan().orElseThrow().recordCounts().getOrDefault(Partitions.CREATE, 0L).intValue());
+        }
         queue.begin(new StateEditor(state, Change.Listener.NONE, fault -> { }));
         Batches in = Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE);
         Source source = new Source(origin);
@@ -102,6 +112,7 @@ final class EditReader {
         }
         Agreement check = agreement != null && agreement.isAbout(state) ? agreement : new Agreement(state, ignored);
         check.begin();
+        known.makeRoom(checkpoint.file().length());
         Batches in = Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE);
         Source source = new Source(StateFold.origin(checkpoint));
         while (in.nextBatch()) {
@@ -122,7 +133,9 @@ final class EditReader {
     private void record(Batches in, Source source, Edit.Sink sink) {
         RecordTypes.RecordType type = in.key() == Batches.NO_KEY ? null : types.of(in.key());
         source.moveTo(in);
-        if (type != null && type.effect() == RecordTypes.Effect.PARTITION && !thorough && bytes.read(in, partition)) {
+        boolean ofPartition = type != null && type.effect() == RecordTypes.Effect.PARTITION;
+        PartitionEdit partition = ofPartition && !thorough ? bytes.read(in) : null;
+        if (partition != null) {
             sink.edit(partition, source);
         } else if (type == null || type.effect() != RecordTypes.Effect.NONE) {
             other(in, type, source, sink);
@@ -136,8 +149,7 @@ final class EditReader {
                 in.key() == Batches.NO_KEY, source);
         } else if (type.effect() == RecordTypes.Effect.PARTITION) {
             if (decode(in, source, sink)) {
-                Partitions.read(values, in.key() == Partitions.CREATE, partition);
-                sink.edit(partition, source);
+                sink.edit(Partitions.read(values, in.key() == Partitions.CREATE), source);
             }
         } else {
             int number = numberOf(in);

@@ -10,12 +10,16 @@ import kraftaudit.reader.identity.DirectoryId;
  * moves on with that state; the entity of a {@link Change} never changes.
  */
 public abstract sealed class Entity permits NamedEntity, PartitionEntity {
-    /** Asked for every record of a partition. */
+    /** All three are asked for every record of a partition. */
     private final int hash;
+    private final int serial;
+    private final boolean named;
 
     /** @param hash of its key and its partition, which {@link #equals} compares */
-    Entity(int hash) {
+    Entity(int hash, int serial, boolean named) {
         this.hash = hash;
+        this.serial = serial;
+        this.named = named;
     }
 
     /** What it is. */
@@ -26,7 +30,7 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
 
     /** False for a topic, its partitions, or an ACL if no copy has more than the id. {@link #name} then gives the id. */
     public boolean isNamed() {
-        return target().isNamed();
+        return named;
     }
 
     /** Whether it can have more attributes, or a topic more partitions, than the capture shows. */
@@ -66,7 +70,9 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
     }
 
     /** Its place, from 1, in the order in which its state has met its entities. A partition has the place of its topic. */
-    public abstract int serial();
+    public int serial() {
+        return serial;
+    }
 
     /** The number of a partition; -1 for all else. */
     public int partition() {

@@ -33,11 +33,21 @@ final class KnownRecords {
     /** Numbers plus 1, by hash. */
     private int[] table = new int[2 * starts.length];
     private int count;
+    /** How many are in the table. */
+    private int filed;
     private int last;
 
     /** @param room how many bytes of memory it may fill */
     KnownRecords(long room) {
         this.room = room;
+    }
+
+    /** Makes room for a checkpoint at once. Growing step by step would take twice the memory. */
+    void makeRoom(long length) {
+        int wanted = (int) Math.min(length, room) + LONGEST;
+        if (bytes.length < wanted) {
+            bytes = Arrays.copyOf(bytes, wanted);
+        }
     }
 
     /** Whether it takes no new records. */
@@ -54,7 +64,7 @@ final class KnownRecords {
         long type = (long) record.key() << 32 | record.version() & 0xffff_ffffL;
         int number = followers[last];
         if (number >= count || !matches(number, type, message)) {
-            number = search(type, message);
+            number = record.key() == Partitions.CREATE ? inPlaceOf(number, type, message) : search(type, message);
             if (number == NONE) {
                 return NONE;
             }
@@ -69,6 +79,20 @@ final class KnownRecords {
             && Arrays.equals(bytes, starts[number], starts[number + 1], message.bytes(), message.index(), message.endIndex());
     }
 
+    /**
+     * Partitions keep their order after their topic. So a record of one that does not follow as before is new, and is not looked
+     * for: they are most of a checkpoint.
+     */
+    private int inPlaceOf(int displaced, long type, Cursor message) {
+        if (isFull()) {
+            last = displaced;
+            return NONE;
+        }
+        int number = add(type, message);
+        followers[number] = followers[displaced];
+        return number;
+    }
+
     private int search(long type, Cursor message) {
         crc.reset();
         crc.update(message.bytes(), message.index(), message.remaining());
@@ -77,7 +101,7 @@ final class KnownRecords {
             int place = hash + i & table.length - 1;
             int number = table[place] - 1;
             if (number == NONE) {
-                return isFull() ? NONE : add(place, hash, type, message);
+                return isFull() ? NONE : file(add(type, message), place, hash);
             }
             if (hashes[number] == hash && matches(number, type, message)) {
                 return number;
@@ -86,16 +110,14 @@ final class KnownRecords {
         return NONE;
     }
 
-    private int add(int place, int hash, long type, Cursor message) {
+    private int add(long type, Cursor message) {
         int start = starts[count];
         if (start + LONGEST > bytes.length) {
-            bytes = Arrays.copyOf(bytes, (int) Math.min(2L * bytes.length, room + LONGEST));
+            bytes = Arrays.copyOf(bytes, (int) Math.min(bytes.length + bytes.length / 2L + LONGEST, room + LONGEST));
         }
         System.arraycopy(message.bytes(), message.index(), bytes, start, message.remaining());
         types[count] = type;
-        hashes[count] = hash;
-        table[place] = ++count;
-        starts[count] = start + message.remaining();
+        starts[++count] = start + message.remaining();
         if (count == starts.length - 1) {
             grow();
         }
@@ -107,13 +129,30 @@ final class KnownRecords {
         types = Arrays.copyOf(types, starts.length);
         hashes = Arrays.copyOf(hashes, starts.length);
         followers = Arrays.copyOf(followers, starts.length);
-        table = new int[2 * starts.length];
-        for (int number = 0; number < count; number++) {
-            int place = hashes[number] & table.length - 1;
+    }
+
+    /** Puts a record into the table, and returns its number. */
+    private int file(int number, int place, int hash) {
+        hashes[number] = hash;
+        table[place] = number + 1;
+        if (2 * ++filed >= table.length) {
+            growTable();
+        }
+        return number;
+    }
+
+    private void growTable() {
+        int[] old = table;
+        table = new int[2 * old.length];
+        for (int entry : old) {
+            if (entry == 0) {
+                continue;
+            }
+            int place = hashes[entry - 1] & table.length - 1;
             while (table[place] != 0) {
                 place = place + 1 & table.length - 1;
             }
-            table[place] = number + 1;
+            table[place] = entry;
         }
     }
 }

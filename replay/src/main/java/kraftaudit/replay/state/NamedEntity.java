@@ -5,9 +5,6 @@ final class NamedEntity extends Entity {
     private static final Origin[] NO_ORIGINS = {};
 
     private final Target target;
-    private final int serial;
-    /** Asked for every record of a topic's partitions. */
-    private final boolean named;
     private Values values;
     /** The record that set each value. Replaced and never changed, so that frozen copies share it. */
     private Origin[] origins = NO_ORIGINS;
@@ -18,11 +15,9 @@ final class NamedEntity extends Entity {
 
     /** @param serial differs from that of all other entities of its state */
     NamedEntity(Target target, Values values, int serial) {
-        super(31 * target.key().hashCode() - 1);
-        this.serial = serial;
+        super(31 * target.key().hashCode() - 1, serial, target.isNamed());
         this.target = target;
         this.values = values;
-        this.named = target.isNamed();
     }
 
     @Override
@@ -32,12 +27,7 @@ final class NamedEntity extends Entity {
 
     @Override
     public String name() {
-        return named ? target.name() : target.key().toString();
-    }
-
-    @Override
-    public boolean isNamed() {
-        return named;
+        return isNamed() ? target.name() : target.key().toString();
     }
 
     @Override
@@ -63,17 +53,12 @@ final class NamedEntity extends Entity {
     @Override
     NamedEntity frozen() {
         if (frozen == null || frozen.origins != origins || frozen.frozenCount != partitionCount()) {
-            frozen = new NamedEntity(target, values, serial);
+            frozen = new NamedEntity(target, values, serial());
             frozen.origins = origins;
             frozen.frozenCount = partitionCount();
             frozen.frozen = frozen;
         }
         return frozen;
-    }
-
-    @Override
-    public int serial() {
-        return serial;
     }
 
     /** The partitions of a topic. */

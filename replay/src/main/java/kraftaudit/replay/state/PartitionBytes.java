@@ -1,6 +1,5 @@
 package kraftaudit.replay.state;
 
-import java.util.List;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.record.Cursor;
@@ -12,6 +11,10 @@ import kraftaudit.reader.record.Cursor;
 final class PartitionBytes {
     private static final int NEWEST_VERSION = 2;
     private static final int SUBJECT = 4 + 16;
+    private static final int ISR_TAG = 0;
+    private static final int LEADER_TAG = 1;
+    /** The tagged fields of a plain change are not longer than this. */
+    private static final int LONGEST_PLAIN = 64;
     private static final int KEPT = 1 << 12;
     /** The slot of each tag, and the first version that has it. */
     private static final int[] CHANGE_SLOTS = {PartitionState.ISR, PartitionState.LEADER, PartitionState.REPLICAS,
@@ -25,49 +28,107 @@ final class PartitionBytes {
         PartitionState.ADDING, PartitionState.LEADER, PartitionState.LEADER_EPOCH, PartitionState.PARTITION_EPOCH,
         PartitionState.DIRECTORIES};
 
-    /** Recent values by hash, so that partitions share them. */
-    private final Value.Ids[] lists = new Value.Ids[KEPT];
-    private final Value.Directories[] placements = new Value.Directories[KEPT];
-    private final DirectoryId[] directories = new DirectoryId[KEPT];
-    private final long[] listKeys = new long[KEPT];
-    private final int[] placementHashes = new int[KEPT];
+    /** Recent ids by hash, so that partitions share them. */
+    private final DirectoryId[] recent = new DirectoryId[KEPT];
     private final int[] scratch = new int[Byte.MAX_VALUE];
     private byte[] in;
     private int at;
     private int end;
+    /** What the current record has set so far, as in {@link PartitionState}. */
+    private final long[] packed = new long[PartitionState.SLOTS];
+    private DirectoryId[] directories;
+    private RareValues rare;
+    private int touched;
 
-    /** Returns false if the record has to be decoded. */
-    boolean read(Batches record, PartitionEdit edit) {
+    /** Adds a PartitionChangeRecord if it sets the ISR, the leader or both, and nothing else. Otherwise it returns false. */
+    boolean readPlain(Batches record, PlainChanges changes) {
+        Cursor message = record.message();
+        byte[] bytes = message.bytes();
+        int subject = message.index();
+        int last = message.endIndex();
+        int next = subject + SUBJECT + 1;
+        if (record.version() < 0 || record.version() > NEWEST_VERSION || last - next < 3 || last - next > LONGEST_PLAIN) {
+            return false;
+        }
+        int tags = bytes[next - 1];
+        long isr = Packed.NONE;
+        if (bytes[next] == ISR_TAG) {
+            int count = bytes[next + 2] - 1;
+            int length = 1 + 4 * count;
+            if (count < 0 || bytes[next + 1] != length || last - next < 2 + length) {
+                return false;
+            }
+            for (int i = 0; i < count; i++) {
+                scratch[i] = Cursor.int32(bytes, next + 3 + 4 * i);
+            }
+            isr = Packed.ofIds(scratch, count);
+            next += 2 + length;
+            tags--;
+        }
+        long leader = Packed.NONE;
+        if (last - next == 6 && bytes[next] == LEADER_TAG && bytes[next + 1] == 4) {
+            leader = Packed.ofLeader(Cursor.int32(bytes, next + 2));
+            next = last;
+            tags--;
+        }
+        if (tags != 0 || next != last || isr == Packed.TOO_LARGE || leader == Packed.TOO_LARGE) {
+            return false;
+        }
+        changes.add(Cursor.int64(bytes, subject + 4), Cursor.int64(bytes, subject + 12), Cursor.int32(bytes, subject), isr,
+            leader);
+        return true;
+    }
+
+    /** Returns null if the record has to be decoded. */
+    PartitionEdit read(Batches record) {
         int version = record.version();
         if (version < 0 || version > NEWEST_VERSION) {
-            return false;
+            return null;
         }
         Cursor message = record.message();
+        int subject = message.index();
         in = message.bytes();
-        at = message.index();
+        at = subject + SUBJECT;
         end = message.endIndex();
-        if (end - at <= SUBJECT || message.remainingInFile() != end - at) {
-            return false;
-        }
+        directories = null;
+        rare = RareValues.NONE;
+        touched = 0;
         boolean whole = record.key() == Partitions.CREATE;
-        edit.begin(Cursor.int64(in, at + 4), Cursor.int64(in, at + 12), Cursor.int32(in, at), whole);
-        at += SUBJECT;
-        for (int i = 0; whole && i < WHOLE_FIELDS.length - (version == 0 ? 1 : 0); i++) {
-            if (!field(WHOLE_FIELDS[i], edit)) {
+        if (at >= end || message.remainingInFile() != end - subject || !fields(whole, version)) {
+            return null;
+        }
+        PartitionState given = new PartitionState(given(PartitionState.ISR), given(PartitionState.LEADER),
+            given(PartitionState.LEADER_EPOCH), given(PartitionState.PARTITION_EPOCH), given(PartitionState.REPLICAS),
+            directories, rare);
+        PartitionKey key = new PartitionKey(Cursor.int64(in, subject + 4), Cursor.int64(in, subject + 12),
+            Cursor.int32(in, subject));
+        return new PartitionEdit(key, whole, touched, given, null);
+    }
+
+    private long given(int slot) {
+        return (touched & 1 << slot) == 0 ? Packed.NONE : packed[slot];
+    }
+
+    private boolean fields(boolean whole, int version) {
+        if (!whole) {
+            return tags(CHANGE_SLOTS, CHANGE_SINCE, version);
+        }
+        for (int i = 0; i < WHOLE_FIELDS.length - (version == 0 ? 1 : 0); i++) {
+            if (!field(WHOLE_FIELDS[i])) {
                 return false;
             }
         }
-        return tags(whole ? WHOLE_SLOTS : CHANGE_SLOTS, whole ? WHOLE_SINCE : CHANGE_SINCE, version, edit);
+        return tags(WHOLE_SLOTS, WHOLE_SINCE, version);
     }
 
-    private boolean tags(int[] slots, int[] since, int version, PartitionEdit edit) {
+    private boolean tags(int[] slots, int[] since, int version) {
         int count = small();
         int last = -1;
         for (int i = 0; i < count; i++) {
             int tag = small();
             int length = small();
             int from = at;
-            if (tag <= last || tag >= slots.length || version < since[tag] || !field(slots[tag], edit) || at - from != length) {
+            if (tag <= last || tag >= slots.length || version < since[tag] || !field(slots[tag]) || at - from != length) {
                 return false;
             }
             last = tag;
@@ -80,98 +141,85 @@ final class PartitionBytes {
         return at < end ? in[at++] : -1;
     }
 
-    private boolean field(int slot, PartitionEdit edit) {
-        Value value = switch (slot) {
-            case PartitionState.LEADER, PartitionState.LEADER_EPOCH, PartitionState.PARTITION_EPOCH -> number(slot);
+    /** Like the methods that it calls, it returns false if the field is unusual. */
+    private boolean field(int slot) {
+        touched |= 1 << slot;
+        return switch (slot) {
+            case PartitionState.LEADER -> leader();
+            case PartitionState.LEADER_EPOCH, PartitionState.PARTITION_EPOCH -> epoch(slot);
             case PartitionState.RECOVERY -> recovery(small());
             case PartitionState.DIRECTORIES -> placement(small() - 1);
             default -> list(slot, small() - 1);
         };
-        edit.set(slot, value);
-        return value != null;
     }
 
-    private static Value recovery(int state) {
-        return state < 0 ? null : Partitions.recovery(state);
+    private boolean leader() {
+        if (!numbers(1)) {
+            return false;
+        }
+        packed[PartitionState.LEADER] = Packed.ofLeader(scratch[0]);
+        return packed[PartitionState.LEADER] != Packed.TOO_LARGE;
     }
 
-    private Value number(int slot) {
-        if (end - at < 4) {
-            return null;
+    private boolean epoch(int slot) {
+        if (!numbers(1)) {
+            return false;
         }
-        int number = Cursor.int32(in, at);
-        if (slot == PartitionState.LEADER && number >= 0) {
-            return ids(1);
-        }
-        at += 4;
-        if (slot == PartitionState.LEADER) {
-            return number == PartitionState.NO_LEADER ? PartitionState.NOBODY : null;
-        }
-        return PartitionEdit.number(number);
+        packed[slot] = scratch[0];
+        return true;
     }
 
-    private Value list(int slot, int count) {
-        if (count == 0) {
-            return slot == PartitionState.ISR || slot == PartitionState.REPLICAS ? PartitionState.NOBODY : Value.NONE;
-        }
-        return count < 0 || end - at < 4 * count ? null : ids(count);
+    private boolean recovery(int state) {
+        rare = rare.with(PartitionState.RECOVERY, Partitions.recovery(state));
+        return state >= 0;
     }
 
-    private Value ids(int count) {
-        // Up to three ids below a million are their own key.
-        long key = count <= 3 ? count : -1;
+    private boolean list(int slot, int count) {
+        if (!numbers(count)) {
+            return false;
+        }
+        boolean packs = slot == PartitionState.ISR || slot == PartitionState.REPLICAS;
+        packed[slot] = Packed.ofIds(scratch, count);
+        if (packs ? packed[slot] == Packed.TOO_LARGE : count > 0) {
+            rare = rare.with(slot, new Value.Ids(scratch, count));
+        }
+        return true;
+    }
+
+    /** Reads numbers of four bytes into {@link #scratch}. */
+    private boolean numbers(int count) {
+        if (count < 0 || end - at < 4 * count) {
+            return false;
+        }
         for (int i = 0; i < count; i++) {
-            int id = Cursor.int32(in, at);
-            at += 4;
-            scratch[i] = id;
-            key = key < 0 || id >>> 20 != 0 ? -1 : key << 20 | id;
+            scratch[i] = Cursor.int32(in, at + 4 * i);
         }
-        int place = (int) (key * 0x9e3779b97f4a7c15L >>> 52);
-        if (key < 0 || listKeys[place] != key) {
-            lists[place] = new Value.Ids(scratch, count);
-            listKeys[place] = key;
-        }
-        return lists[place];
+        at += 4 * count;
+        return true;
     }
 
-    private Value placement(int count) {
+    private boolean placement(int count) {
         if (count < 0 || end - at < 16 * count) {
-            return null;
-        }
-        int from = at;
-        at += 16 * count;
-        int hash = 1;
-        for (int i = from + 7; i < at; i += 8) {
-            hash = (hash + in[i]) * 0x9e3779b1;
-        }
-        int place = hash >>> 20;
-        Value.Directories known = placementHashes[place] == hash ? placements[place] : null;
-        placementHashes[place] = hash;
-        boolean same = known != null && known.ids().size() == count;
-        for (int i = 0; same && i < count; i++) {
-            same = isAt(known.ids().get(i), from + 16 * i);
-        }
-        if (same) {
-            return known;
+            return false;
         }
         DirectoryId[] ids = new DirectoryId[count];
+        boolean assigned = false;
         for (int i = 0; i < count; i++) {
-            ids[i] = directory(from + 16 * i);
+            ids[i] = directory(Cursor.int64(in, at), Cursor.int64(in, at + 8));
+            assigned |= Partitions.isAssigned(ids[i]);
+            at += 16;
         }
-        Value value = Partitions.directories(List.of(ids));
-        placements[place] = value instanceof Value.Directories given ? given : null;
-        return value;
+        directories = assigned ? ids : null;
+        return true;
     }
 
-    private DirectoryId directory(int from) {
-        int place = Cursor.int32(in, from + 12) & KEPT - 1;
-        if (directories[place] == null || !isAt(directories[place], from)) {
-            directories[place] = new DirectoryId(Cursor.int64(in, from), Cursor.int64(in, from + 8));
+    private DirectoryId directory(long most, long least) {
+        int place = (int) least & KEPT - 1;
+        DirectoryId id = recent[place];
+        if (id == null || id.mostSignificant() != most || id.leastSignificant() != least) {
+            id = new DirectoryId(most, least);
+            recent[place] = id;
         }
-        return directories[place];
-    }
-
-    private boolean isAt(DirectoryId id, int from) {
-        return id.mostSignificant() == Cursor.int64(in, from) && id.leastSignificant() == Cursor.int64(in, from + 8);
+        return id;
     }
 }

@@ -59,21 +59,26 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
             }
         }
         return new PartitionChange(change.entity(), change.action() == Action.CREATED ? PartitionState.ABSENT
-            : new PartitionState(before, after.others()), after, change.at(), change.baseOffset());
+            : PartitionState.of(before, after.others()), after, change.at(), change.baseOffset());
+    }
+
+    /** Whether no later record has changed the partition so far. */
+    public boolean isLatest() {
+        return !(partition instanceof PartitionEntity own && own.wasChangedAfter(at.offset()));
     }
 
     /** Kafka marks an unclean leader as recovering, but not if the leader before it was still recovering. */
     public Election election() {
-        if (before.get(PartitionState.LEADER) == after.get(PartitionState.LEADER)) {
-            return Election.NONE;
-        }
-        int leader = after.leader();
-        if (leader < 0 || leader == before.leader() || !before.exists()) {
+        return before.leader == after.leader ? Election.NONE : electionOf(after.leader());
+    }
+
+    private Election electionOf(int leader) {
+        if (leader < 0 || !before.exists()) {
             return Election.NONE;
         }
         boolean marked = after.isRecovering() && !before.isRecovering();
         // The record that completes a reassignment can add a replica to the ISR and make it the leader.
-        boolean outside = !at.checkpoint() && baseOffset >= 0 && before.isrCount() >= 0 && !before.isr().has(leader)
+        boolean outside = !at.checkpoint() && baseOffset >= 0 && before.isrCount() >= 0 && !before.isInSync(leader)
             && before.get(PartitionState.ELR) != Value.UNKNOWN && !before.eligible().has(leader)
             && (before.leader() == PartitionState.NO_LEADER || !changes(PartitionState.REPLICAS));
         if (!marked && !outside) {
@@ -89,9 +94,9 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
 
     /** Whether an election that shows no sign of it can have been unclean, since both signs are unknown. */
     public boolean mayHideUncleanElection() {
-        return election() == Election.CLEAN && after.get(PartitionState.RECOVERY) != Value.NONE && changes(PartitionState.ISR)
-            && after.isrCount() == 1 && (before.isrCount() < 0 || !before.isr().has(after.leader())
-            && before.get(PartitionState.ELR) == Value.UNKNOWN);
+        return after.rare.get(PartitionState.RECOVERY) != Value.NONE && election() == Election.CLEAN
+            && changes(PartitionState.ISR) && after.isrCount() == 1
+            && (before.isrCount() < 0 || !before.isInSync(after.leader()) && before.get(PartitionState.ELR) == Value.UNKNOWN);
     }
 
     /** A reassignment is done if the replicas to add have stayed and those to remove have gone. */
@@ -116,8 +121,8 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
 
     /** Whether the broker left the ISR or ceased to lead; where the values before are unknown, whether it can have. */
     public boolean drops(int broker) {
-        return changes(PartitionState.ISR) && !after.isr().has(broker)
-                && (before.isrCount() < 0 ? mayBeReplica(broker) : before.isr().has(broker))
+        return changes(PartitionState.ISR) && !after.isInSync(broker)
+                && (before.isrCount() < 0 ? mayBeReplica(broker) : before.isInSync(broker))
             || deposes(broker);
     }
 
@@ -128,19 +133,20 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
     }
 
     private boolean mayBeReplica(int broker) {
-        return after.replicaCount() < 0 || after.replicas().has(broker);
+        return after.replicaCount() < 0 || after.isReplica(broker);
     }
 
     private boolean changes(int slot) {
-        return before.get(slot) != after.get(slot) && !before.get(slot).equals(after.get(slot));
+        return (before.slotsUnlike(after) & 1 << slot) != 0;
     }
 
     /** The same attribute by attribute, immutable; empty if no value changed. */
     public Optional<Change> asChange() {
         Action action = !before.exists() ? Action.CREATED : after.exists() ? Action.CHANGED : Action.DELETED;
         List<Difference> differences = new ArrayList<>(4);
+        int changed = before.slotsUnlike(after);
         for (int slot : action == Action.CREATED ? CREATED : action == Action.CHANGED ? CHANGED : DELETED) {
-            if (changes(slot)) {
+            if ((changed & 1 << slot) != 0) {
                 differences.add(new Difference(PartitionState.NAMES[slot], before.get(slot), after.get(slot)));
             }
         }

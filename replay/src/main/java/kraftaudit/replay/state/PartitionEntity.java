@@ -1,37 +1,55 @@
 package kraftaudit.replay.state;
 
-import java.util.Arrays;
 import kraftaudit.reader.identity.DirectoryId;
 
-/** A partition. A cluster can have millions of these, so they are small. */
-final class PartitionEntity extends Entity implements PartitionIndex.Key {
+/**
+ * A partition. A cluster can have millions of these, and changes them millions of times. So what most records change is kept in
+ * plain numbers: objects would be scattered over memory, and the garbage collector would have to copy each of them.
+ */
+final class PartitionEntity extends Entity {
+    /** Of the last record that changed values. As the first field, it is read from memory together with the hash. */
+    private long lastOffset = -1;
     private final NamedEntity topic;
     /** Copied from the topic, so that most records need not read it. */
     private final long topicMost;
     private final long topicLeast;
-    private final int serial;
     private final int number;
-    private PartitionState state;
+
+    /** The fields of its {@link PartitionState}. */
+    private long isr;
+    private long leader;
+    private long leaderEpoch;
+    private long partitionEpoch;
+    private long replicas;
+    private DirectoryId[] directories;
+    private RareValues rare;
+    private boolean deleted;
+    /** The same values by name, built when a report asks for them. */
+    private Values named;
+
     /** The record that set all values that no later one has changed. */
     private final Origin first;
-    /** The records that last changed what most records change; null until then. */
-    private Origin ofIsr;
-    private Origin ofLeader;
-    private Origin ofLeaderEpoch;
-    private Origin ofPartitionEpoch;
-    /** The same for the other slots, and last for the fields without one. */
+    /** The rest of the last record that changed values, with a bit for each of their slots. */
+    private short lastSlots;
+    private int lastEpoch;
+    private long lastTime;
+    /** The same for one earlier record. Two are mostly enough: one has set the leader, and one the ISR. */
+    private short earlierSlots;
+    private long earlierOffset;
+    private int earlierEpoch;
+    private long earlierTime;
+    /** All other origins by slot, and last for the fields without one; null until there is one. */
     private Origin[] later;
 
     PartitionEntity(NamedEntity topic, int number, PartitionState state, Origin first) {
-        super(topic.hashCode() + 1 + number);
+        super(topic.hashCode() + 1 + number, topic.serial(), topic.isNamed());
         DirectoryId id = (DirectoryId) topic.target().key();
         this.topic = topic;
         this.topicMost = id.mostSignificant();
         this.topicLeast = id.leastSignificant();
-        this.serial = topic.serial();
         this.number = number;
-        this.state = state;
         this.first = first;
+        reset(state);
     }
 
     @Override
@@ -45,28 +63,20 @@ final class PartitionEntity extends Entity implements PartitionIndex.Key {
     }
 
     @Override
-    public boolean isNamed() {
-        return topic.isNamed();
-    }
-
-    @Override
     public Entity topic() {
         return topic;
     }
 
-    @Override
-    public long topicMost() {
-        return topicMost;
+    PartitionKey key() {
+        return new PartitionKey(topicMost, topicLeast, number);
     }
 
-    @Override
-    public long topicLeast() {
-        return topicLeast;
+    boolean is(long most, long least, int partition) {
+        return least == topicLeast && partition == number && most == topicMost;
     }
 
-    @Override
-    public int serial() {
-        return serial;
+    boolean wasChangedAfter(long offset) {
+        return lastOffset > offset;
     }
 
     @Override
@@ -74,14 +84,25 @@ final class PartitionEntity extends Entity implements PartitionIndex.Key {
         return number;
     }
 
+    /** Reads every part of the object from memory, and returns any number that depends on them. */
+    long fetch() {
+        return hashCode() + leaderEpoch + earlierOffset + (later == null ? 0 : 1);
+    }
+
     @Override
     public PartitionState partitionState() {
-        return state;
+        return deleted ? PartitionState.ABSENT
+            : new PartitionState(isr, leader, leaderEpoch, partitionEpoch, replicas, directories, rare);
     }
 
     @Override
     public Value value(String attribute) {
-        return state.get(attribute);
+        return partitionState().get(attribute);
+    }
+
+    @Override
+    public boolean isIncomplete() {
+        return false;
     }
 
     @Override
@@ -91,7 +112,12 @@ final class PartitionEntity extends Entity implements PartitionIndex.Key {
 
     @Override
     Values values() {
-        return state.values();
+        Values built = named;
+        if (built == null) {
+            built = partitionState().values();
+            named = built;
+        }
+        return built;
     }
 
     @Override
@@ -101,75 +127,90 @@ final class PartitionEntity extends Entity implements PartitionIndex.Key {
 
     /** Also for a value that was removed. */
     Origin originOfSlot(int slot) {
-        Origin origin = switch (slot) {
-            case PartitionState.ISR -> ofIsr;
-            case PartitionState.LEADER -> ofLeader;
-            case PartitionState.LEADER_EPOCH -> ofLeaderEpoch;
-            case PartitionState.PARTITION_EPOCH -> ofPartitionEpoch;
-            default -> later == null ? null : later[slot];
-        };
-        return origin == null ? first : origin;
+        if ((lastSlots & 1 << slot) != 0) {
+            return new Origin(lastOffset, lastEpoch, lastTime, false);
+        }
+        if ((earlierSlots & 1 << slot) != 0) {
+            return earlier();
+        }
+        return later == null || later[slot] == null ? first : later[slot];
+    }
+
+    private Origin earlier() {
+        return new Origin(earlierOffset, earlierEpoch, earlierTime, false);
     }
 
     @Override
     Entity frozen() {
-        PartitionEntity copy = new PartitionEntity(topic.frozen(), number, state, first);
-        copy.ofIsr = ofIsr;
-        copy.ofLeader = ofLeader;
-        copy.ofLeaderEpoch = ofLeaderEpoch;
-        copy.ofPartitionEpoch = ofPartitionEpoch;
-        copy.later = later == null ? null : Arrays.copyOf(later, later.length);
+        PartitionEntity copy = new PartitionEntity(topic.frozen(), number, partitionState(), first);
+        copy.later = later == null ? null : later.clone();
+        copy.setBy(earlierSlots, earlier());
+        copy.setBy(lastSlots, new Origin(lastOffset, lastEpoch, lastTime, false));
         return copy;
     }
 
-    /** Takes the values that differ between two states, with the record that set them. */
-    void move(PartitionState before, PartitionState after, Origin origin) {
-        PartitionState result = before == state || !after.exists() ? after : state;
-        for (int slot = 0, left = before.slotsUnlike(after); left != 0; slot++, left >>= 1) {
-            if ((left & 1) == 0) {
-                continue;
-            }
-            if (result != after) {
-                result = slot < PartitionState.SLOTS ? result.with(slot, after.get(slot))
-                    : new PartitionState(result.copyOfSlots(), after.others());
-            }
-            setBy(slot, origin);
-        }
-        state = result;
-    }
-
     /** Replaces the values and keeps their origins. */
-    void reset(PartitionState values) {
-        state = values;
+    void reset(PartitionState state) {
+        isr = state.isr;
+        leader = state.leader;
+        leaderEpoch = state.leaderEpoch;
+        partitionEpoch = state.partitionEpoch;
+        replicas = state.replicas;
+        deleted = !state.exists();
+        // Writing a reference makes work for the garbage collector, even if it is the same one.
+        if (directories != state.directories || rare != state.rare || named != null) {
+            directories = state.directories;
+            rare = state.rare;
+            named = null;
+        }
     }
 
-    private void setBy(int slot, Origin origin) {
-        switch (slot) {
-            case PartitionState.ISR -> ofIsr = origin;
-            case PartitionState.LEADER -> ofLeader = origin;
-            case PartitionState.LEADER_EPOCH -> ofLeaderEpoch = origin;
-            case PartitionState.PARTITION_EPOCH -> ofPartitionEpoch = origin;
-            default -> {
-                later = later == null ? new Origin[PartitionState.SLOTS + 1] : later;
-                later[slot] = origin;
+    /** @param slots a bit for each slot that the record has changed, as in {@link PartitionState#slotsUnlike} */
+    void setBy(int slots, Origin origin) {
+        lastSlots &= (short) ~slots;
+        earlierSlots &= (short) ~slots;
+        if (origin.checkpoint() || slots == 0) {
+            keep(slots, origin);
+            return;
+        }
+        if (lastSlots != 0) {
+            if (earlierSlots != 0) {
+                keep(earlierSlots, earlier());
             }
+            earlierSlots = lastSlots;
+            earlierOffset = lastOffset;
+            earlierEpoch = lastEpoch;
+            earlierTime = lastTime;
+        }
+        lastSlots = (short) slots;
+        lastOffset = origin.offset();
+        lastEpoch = origin.epoch();
+        lastTime = origin.timestamp();
+    }
+
+    private void keep(int slots, Origin origin) {
+        for (int left = slots; left != 0; left &= left - 1) {
+            later = later == null ? new Origin[PartitionState.SLOTS + 1] : later;
+            later[Integer.numberOfTrailingZeros(left)] = origin;
         }
     }
 
     /** Its values, with those that were set below an offset unknown. */
     PartitionState since(long offset) {
-        Value[] slots = state.copyOfSlots();
-        for (int slot = 0; slot < slots.length; slot++) {
-            slots[slot] = originOfSlot(slot).offset() < offset ? Value.UNKNOWN : slots[slot];
+        int older = 0;
+        for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
+            older |= originOfSlot(slot).offset() < offset ? 1 << slot : 0;
         }
-        return new PartitionState(slots, state.others());
+        return partitionState().with(older, PartitionState.UNKNOWN);
     }
 
     /** Takes over the origins of values that were the same in an earlier state of this partition. */
     void keepOrigins(PartitionEntity earlier) {
+        PartitionState state = partitionState();
+        int changed = state.slotsUnlike(earlier.partitionState());
         for (int slot = 0; slot < PartitionState.SLOTS; slot++) {
-            if (state.get(slot).isGiven() && state.get(slot).equals(earlier.state.get(slot))) {
-                setBy(slot, earlier.originOfSlot(slot));
+            if ((changed & 1 << slot) == 0 && state.get(slot).isGiven()) {
+                setBy(1 << slot, earlier.originOfSlot(slot));
             }
         }
     }

@@ -1,87 +1,126 @@
 package kraftaudit.replay.state;
 
 /**
- * Something for each partition of a cluster, by topic id and number. It is asked for nearly every record, and in a large cluster
- * each step from one object to the next misses the processor's cache. So the values are their own keys, in one array.
+ * The partitions of a state, by key. It is asked for nearly every record, and in a large cluster each step from one object to the
+ * next misses the processor's cache. So the partitions are their own keys, in one array.
  */
-final class PartitionIndex<T extends PartitionIndex.Key> {
-    /** Null where the place is free. */
-    private Key[] values = new Key[16];
+final class PartitionIndex {
+    private PartitionEntity[] partitions = new PartitionEntity[16];
+    /** The hash of each key, so that a search reads no other partition than the one it finds. 0 where the place is free. */
+    private int[] hashes = new int[partitions.length];
     private int size;
+    private final int[] places = new int[PlainChanges.AT_ONCE];
+    /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
+    private long fetched;
 
-    /** Names a partition by the two halves of its topic's id, and its number. */
-    interface Key {
-        long topicMost();
-
-        long topicLeast();
-
-        int partition();
+    /** The partition, or null. */
+    PartitionEntity get(long topicMost, long topicLeast, int number) {
+        return partitions[place(topicMost, topicLeast, number)];
     }
 
-    /** The value for a partition, or null. */
-    T get(PartitionEdit edit) {
-        return get(edit.topicMost(), edit.topicLeast(), edit.partition());
+    /** The partition of a change, or null. It is mostly where {@link #expect} has found it. */
+    PartitionEntity get(PlainChanges changes, int change) {
+        PartitionEntity expected = partitions[places[change & PlainChanges.AT_ONCE - 1]];
+        long topicMost = changes.topicMost(change);
+        long topicLeast = changes.topicLeast(change);
+        int number = changes.partition(change);
+        return expected != null && expected.is(topicMost, topicLeast, number) ? expected : get(topicMost, topicLeast, number);
     }
 
-    @SuppressWarnings("unchecked")
-    T get(long topicMost, long topicLeast, int number) {
-        return (T) values[place(topicMost, topicLeast, number)];
-    }
-
-    /** Replaces any value for the same partition. */
-    void put(T value) {
-        if (2 * size >= values.length) {
-            Key[] old = values;
-            values = new Key[2 * old.length];
-            size = 0;
-            for (Key moved : old) {
-                if (moved != null) {
-                    set(moved);
-                }
-            }
+    /** See {@link Edit.Sink#expect}. Each loop goes one step further on the way to all these partitions. */
+    void expect(int[] wanted, int from, int to) {
+        int last = partitions.length - 1;
+        long read = 0;
+        for (int i = from; i < to; i++) {
+            int place = wanted[i] & last;
+            read += hashes[place] + (partitions[place] == null ? 0 : 1);
         }
-        set(value);
+        for (int i = from; i < to; i++) {
+            places[i - from] = candidate(wanted[i] & last, wanted[i]);
+        }
+        for (int i = from; i < to; i++) {
+            PartitionEntity partition = partitions[places[i - from]];
+            read += partition == null ? 0 : partition.fetch();
+        }
+        fetched += read;
     }
 
-    void remove(Key key) {
-        int place = place(key.topicMost(), key.topicLeast(), key.partition());
-        if (values[place] == null) {
+    /** Replaces any partition with the same key. */
+    void put(PartitionEntity partition) {
+        makeRoom(size + 1);
+        PartitionKey key = partition.key();
+        int place = place(key);
+        size += hashes[place] == 0 ? 1 : 0;
+        partitions[place] = partition;
+        hashes[place] = key.hash();
+    }
+
+    void makeRoom(int count) {
+        if (2L * count <= partitions.length) {
             return;
         }
-        take(place);
-        // A search ends at a free place, so the values that follow are placed again.
-        for (place = next(place); values[place] != null; place = next(place)) {
-            set(take(place));
+        PartitionEntity[] old = partitions;
+        int[] oldHashes = hashes;
+        partitions = new PartitionEntity[4 * Integer.highestOneBit(count - 1)];
+        hashes = new int[partitions.length];
+        for (int place = 0; place < old.length; place++) {
+            if (oldHashes[place] != 0) {
+                putAgain(old[place], oldHashes[place]);
+            }
         }
     }
 
-    private Key take(int place) {
-        Key value = values[place];
-        values[place] = null;
+    void remove(PartitionEntity partition) {
+        int place = place(partition.key());
+        if (hashes[place] == 0) {
+            return;
+        }
+        free(place);
         size--;
-        return value;
+        // A search ends at a free place, so the partitions that follow are placed again.
+        for (place = next(place); hashes[place] != 0; place = next(place)) {
+            PartitionEntity moved = partitions[place];
+            int hash = hashes[place];
+            free(place);
+            putAgain(moved, hash);
+        }
     }
 
-    private void set(Key value) {
-        int place = place(value.topicMost(), value.topicLeast(), value.partition());
-        size += values[place] == null ? 1 : 0;
-        values[place] = value;
+    private void free(int place) {
+        partitions[place] = null;
+        hashes[place] = 0;
+    }
+
+    private void putAgain(PartitionEntity partition, int hash) {
+        int place = candidate(hash & partitions.length - 1, 0);
+        partitions[place] = partition;
+        hashes[place] = hash;
     }
 
     /** Where the partition is, or else the free place that it would get. */
-    private int place(long most, long least, int number) {
-        long mixed = (most * 0xd6e8feb86659fd93L + least) * 0x9e3779b97f4a7c15L + number;
-        int place = (int) ((mixed ^ mixed >>> 32) * 0x9e3779b97f4a7c15L >>> 32) & values.length - 1;
-        for (Key value = values[place]; value != null; value = values[place]) {
-            if (value.topicLeast() == least && value.partition() == number && value.topicMost() == most) {
-                break;
-            }
+    private int place(PartitionKey key) {
+        return place(key.topicMost(), key.topicLeast(), key.partition());
+    }
+
+    private int place(long topicMost, long topicLeast, int number) {
+        int hash = PartitionKey.hash(topicMost, topicLeast, number);
+        int place = candidate(hash & partitions.length - 1, hash);
+        while (hashes[place] != 0 && !partitions[place].is(topicMost, topicLeast, number)) {
+            place = candidate(next(place), hash);
+        }
+        return place;
+    }
+
+    /** The first place from this one on that is free or has the hash. */
+    private int candidate(int first, int hash) {
+        int place = first;
+        while (hashes[place] != hash && hashes[place] != 0) {
             place = next(place);
         }
         return place;
     }
 
     private int next(int place) {
-        return place + 1 & values.length - 1;
+        return place + 1 & partitions.length - 1;
     }
 }

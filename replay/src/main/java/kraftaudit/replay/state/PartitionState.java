@@ -28,114 +28,93 @@ public final class PartitionState {
         Partitions.ISR, Partitions.LAST_KNOWN_ELR, Partitions.LEADER, Partitions.LEADER_EPOCH, Partitions.LEADER_RECOVERY_STATE,
         Partitions.PARTITION_EPOCH, Partitions.REMOVING_REPLICAS, Partitions.REPLICAS};
 
-    static final PartitionState ABSENT = all(Value.NONE);
-    static final PartitionState UNKNOWN = all(Value.UNKNOWN);
+    static final int ALL_SLOTS = (1 << SLOTS) - 1;
+
+    static final PartitionState ABSENT = of(RareValues.filled(Value.NONE), Values.NONE);
+    static final PartitionState UNKNOWN = of(RareValues.filled(Value.UNKNOWN), Values.NONE);
     static final Value.Ids NOBODY = new Value.Ids();
 
-    /** A field for each slot. In a large cluster, each step from one object to the next misses the processor's cache. */
-    private final Value adding;
-    private final Value directories;
-    private final Value eligible;
-    private final Value isr;
-    private final Value lastKnownEligible;
-    private final Value leaderValue;
-    private final Value leaderEpoch;
-    private final Value recovery;
-    private final Value partitionEpoch;
-    private final Value removing;
-    private final Value replicas;
-    /** Fields that later releases of Kafka add. */
-    private final Values others;
-    /** The same values by name, built when a report asks for them. */
-    private Values named;
+    /** What most records change, {@link Packed}. */
+    final long isr;
+    final long leader;
+    final long leaderEpoch;
+    final long partitionEpoch;
+    final long replicas;
+    /** Never changed; null if the value is missing. */
+    final DirectoryId[] directories;
+    /** Every value that the other fields do not hold. */
+    final RareValues rare;
 
-    /** Asked for every record. */
-    private final int leader;
-    private final int isrCount;
-    private final int replicaCount;
-
-    PartitionState(Value[] slots, Values others) {
-        this.adding = slots[ADDING];
-        this.directories = slots[DIRECTORIES];
-        this.eligible = slots[ELR];
-        this.isr = slots[ISR];
-        this.lastKnownEligible = slots[LAST_KNOWN_ELR];
-        this.leaderValue = slots[LEADER];
-        this.leaderEpoch = slots[LEADER_EPOCH];
-        this.recovery = slots[RECOVERY];
-        this.partitionEpoch = slots[PARTITION_EPOCH];
-        this.removing = slots[REMOVING];
-        this.replicas = slots[REPLICAS];
-        this.others = others;
-        this.leader = leaderOf(leaderValue);
-        this.isrCount = countOf(isr);
-        this.replicaCount = countOf(replicas);
+    PartitionState(long isr, long leader, long leaderEpoch, long partitionEpoch, long replicas, DirectoryId[] directories,
+        RareValues rare) {
+        this.isr = isr;
+        this.leader = leader;
+        this.leaderEpoch = leaderEpoch;
+        this.partitionEpoch = partitionEpoch;
+        this.replicas = replicas;
+        this.directories = directories;
+        this.rare = rare;
     }
 
-    /** The partition after a record. A change raises the epochs, which it does not hold. Equal values stay the same objects. */
-    PartitionState(PartitionState before, PartitionEdit edit) {
-        PartitionState base = edit.creates() ? ABSENT : before;
-        int touched = edit.touched();
-        adding = (touched & 1 << ADDING) == 0 ? base.adding : before.kept(ADDING, edit);
-        directories = (touched & 1 << DIRECTORIES) == 0 ? base.directories : before.kept(DIRECTORIES, edit);
-        eligible = (touched & 1 << ELR) == 0 ? base.eligible : before.kept(ELR, edit);
-        isr = (touched & 1 << ISR) == 0 ? base.isr : before.kept(ISR, edit);
-        lastKnownEligible = (touched & 1 << LAST_KNOWN_ELR) == 0 ? base.lastKnownEligible : before.kept(LAST_KNOWN_ELR, edit);
-        leaderValue = (touched & 1 << LEADER) == 0 ? base.leaderValue : before.kept(LEADER, edit);
-        recovery = (touched & 1 << RECOVERY) == 0 ? base.recovery : before.kept(RECOVERY, edit);
-        removing = (touched & 1 << REMOVING) == 0 ? base.removing : before.kept(REMOVING, edit);
-        replicas = (touched & 1 << REPLICAS) == 0 ? base.replicas : before.kept(REPLICAS, edit);
-        int raise = edit.creates() ? 0 : 1;
-        leaderEpoch = PartitionEdit.plus((touched & 1 << LEADER_EPOCH) == 0 ? base.leaderEpoch : before.kept(LEADER_EPOCH, edit),
-            (touched & 1 << LEADER) == 0 ? 0 : raise);
-        partitionEpoch = PartitionEdit.plus((touched & 1 << PARTITION_EPOCH) == 0 ? base.partitionEpoch
-            : before.kept(PARTITION_EPOCH, edit), raise);
-        others = edit.others(base.others);
-        leader = leaderValue == before.leaderValue ? before.leader : leaderOf(leaderValue);
-        isrCount = isr == before.isr ? before.isrCount : countOf(isr);
-        replicaCount = replicas == before.replicas ? before.replicaCount : countOf(replicas);
+    /** @param others fields that later releases of Kafka add */
+    static PartitionState of(Value[] slots, Values others) {
+        Value[] rest = slots.clone();
+        DirectoryId[] directories = null;
+        if (slots[DIRECTORIES] instanceof Value.Directories known) {
+            directories = known.ids().toArray(new DirectoryId[0]);
+            rest[DIRECTORIES] = Value.NONE;
+        }
+        return new PartitionState(takeOut(ISR, rest), takeOut(LEADER, rest), takeOut(LEADER_EPOCH, rest),
+            takeOut(PARTITION_EPOCH, rest), takeOut(REPLICAS, rest), directories, RareValues.of(rest, others));
     }
 
-    /** The value that a record gives a slot; this state's own object if it is equal. */
-    private Value kept(int slot, PartitionEdit edit) {
-        Value value = edit.get(slot);
-        return has(slot, value) ? get(slot) : value;
+    /** Packs the value of a slot, and removes it from the array unless it is too large. */
+    private static long takeOut(int slot, Value[] slots) {
+        long packed = slot == LEADER_EPOCH || slot == PARTITION_EPOCH ? Packed.ofEpoch(slots[slot]) : Packed.ofIds(slots[slot]);
+        slots[slot] = packed == Packed.TOO_LARGE ? slots[slot] : Value.NONE;
+        return packed;
     }
 
-    /** A bit for each slot that has another object in the other state, and bit {@link #SLOTS} for the fields without a slot. */
+    /**
+     * With some values of another state, and then with higher epochs.
+     *
+     * @param taken a bit for each slot that gets the other's value
+     */
+    PartitionState with(int taken, PartitionState other, int elections, int changes) {
+        return new PartitionState(
+            (taken & 1 << ISR) == 0 ? isr : other.isr,
+            (taken & 1 << LEADER) == 0 ? leader : other.leader,
+            Packed.plus((taken & 1 << LEADER_EPOCH) == 0 ? leaderEpoch : other.leaderEpoch, elections),
+            Packed.plus((taken & 1 << PARTITION_EPOCH) == 0 ? partitionEpoch : other.partitionEpoch, changes),
+            (taken & 1 << REPLICAS) == 0 ? replicas : other.replicas,
+            (taken & 1 << DIRECTORIES) == 0 ? directories : other.directories,
+            rare.with(taken, other.rare));
+    }
+
+    /** @param taken a bit for each slot that gets the other's value */
+    PartitionState with(int taken, PartitionState other) {
+        return with(taken, other, 0, 0);
+    }
+
+    PartitionState with(int slot, Value value) {
+        Value[] changed = copyOfSlots();
+        changed[slot] = value;
+        return of(changed, others());
+    }
+
+    PartitionState withOthers(Values others) {
+        return new PartitionState(isr, leader, leaderEpoch, partitionEpoch, replicas, directories, rare.withOthers(others));
+    }
+
+    /** A bit for each slot that differs in the other state, and bit {@link #SLOTS} for the fields without a slot. */
     int slotsUnlike(PartitionState other) {
-        return (adding == other.adding ? 0 : 1 << ADDING)
-            | (directories == other.directories ? 0 : 1 << DIRECTORIES)
-            | (eligible == other.eligible ? 0 : 1 << ELR)
-            | (isr == other.isr ? 0 : 1 << ISR)
-            | (lastKnownEligible == other.lastKnownEligible ? 0 : 1 << LAST_KNOWN_ELR)
-            | (leaderValue == other.leaderValue ? 0 : 1 << LEADER)
+        return (isr == other.isr ? 0 : 1 << ISR)
+            | (leader == other.leader ? 0 : 1 << LEADER)
             | (leaderEpoch == other.leaderEpoch ? 0 : 1 << LEADER_EPOCH)
-            | (recovery == other.recovery ? 0 : 1 << RECOVERY)
             | (partitionEpoch == other.partitionEpoch ? 0 : 1 << PARTITION_EPOCH)
-            | (removing == other.removing ? 0 : 1 << REMOVING)
             | (replicas == other.replicas ? 0 : 1 << REPLICAS)
-            | (others == other.others ? 0 : 1 << SLOTS);
-    }
-
-    private static int leaderOf(Value value) {
-        return value instanceof Value.Ids id ? id.count() == 0 ? NO_LEADER : id.get(0) : NOT_KNOWN;
-    }
-
-    private static int countOf(Value value) {
-        return value instanceof Value.Ids ids ? ids.count() : NOT_KNOWN;
-    }
-
-    /** Whether a slot has this value. */
-    boolean has(int slot, Value value) {
-        Value own = get(slot);
-        return value == own || (slot != ISR || countOf(value) == isrCount) && value.equals(own);
-    }
-
-    private static PartitionState all(Value value) {
-        Value[] slots = new Value[SLOTS];
-        Arrays.fill(slots, value);
-        return new PartitionState(slots, Values.NONE);
+            | (directories == other.directories || Arrays.equals(directories, other.directories) ? 0 : 1 << DIRECTORIES)
+            | (rare == other.rare ? 0 : rare.slotsUnlike(other.rare));
     }
 
     /** False before the partition is created and after it is deleted. */
@@ -145,67 +124,79 @@ public final class PartitionState {
 
     /** The node id of the leader, {@link #NO_LEADER} or {@link #NOT_KNOWN}. */
     public int leader() {
-        return leader;
+        return Packed.toLeader(leader);
     }
 
     /** The leader epoch, or {@link #NOT_KNOWN}. */
     public int leaderEpoch() {
-        return leaderEpoch instanceof Value.Number epoch ? (int) epoch.number() : NOT_KNOWN;
+        return Packed.isEpoch(leaderEpoch) ? (int) leaderEpoch : NOT_KNOWN;
     }
 
     /** How many replicas are in sync, or {@link #NOT_KNOWN}. */
     public int isrCount() {
-        return isrCount;
+        return Packed.isList(isr) ? Packed.count(isr) : rareCount(ISR);
     }
 
     /** How many replicas are assigned, or {@link #NOT_KNOWN}. */
     public int replicaCount() {
-        return replicaCount;
+        return Packed.isList(replicas) ? Packed.count(replicas) : rareCount(REPLICAS);
+    }
+
+    private int rareCount(int slot) {
+        return rare.get(slot) instanceof Value.Ids ids ? ids.count() : NOT_KNOWN;
     }
 
     /** The replicas that are known to be in sync. */
     public Value.Ids isr() {
-        return ids(isr);
+        return ids(get(ISR));
+    }
+
+    boolean isInSync(int broker) {
+        return Packed.isList(isr) ? Packed.has(isr, broker) : ids(rare.get(ISR)).has(broker);
     }
 
     /** The replicas that are known to be assigned. */
     public Value.Ids replicas() {
-        return ids(replicas);
+        return ids(get(REPLICAS));
+    }
+
+    boolean isReplica(int broker) {
+        return Packed.isList(replicas) ? Packed.has(replicas, broker) : ids(rare.get(REPLICAS)).has(broker);
     }
 
     /** The replicas that a reassignment is known to add. */
     public Value.Ids adding() {
-        return ids(adding);
+        return ids(rare.get(ADDING));
     }
 
     /** The replicas that a reassignment is known to remove. */
     public Value.Ids removing() {
-        return ids(removing);
+        return ids(rare.get(REMOVING));
     }
 
     /** The known eligible leader replicas. */
     public Value.Ids eligible() {
-        return ids(eligible);
+        return ids(rare.get(ELR));
     }
 
     /** The last known eligible leader replicas. Kafka keeps the last leader of an offline partition there. */
     public Value.Ids lastKnownEligible() {
-        return ids(lastKnownEligible);
+        return ids(rare.get(LAST_KNOWN_ELR));
     }
 
     /** The log directory of each replica; empty if none is known. */
     public List<DirectoryId> directories() {
-        return directories instanceof Value.Directories known ? known.ids() : List.of();
+        return directories == null ? List.of() : List.of(directories);
     }
 
     /** Whether a reassignment is known to be under way. */
     public boolean isMoving() {
-        return adding instanceof Value.Ids || removing instanceof Value.Ids;
+        return rare.get(ADDING) instanceof Value.Ids || rare.get(REMOVING) instanceof Value.Ids;
     }
 
     /** Whether the leader is known to recover from an unclean election. */
     public boolean isRecovering() {
-        return recovery instanceof Value.Text;
+        return rare.get(RECOVERY) instanceof Value.Text;
     }
 
     private static Value.Ids ids(Value value) {
@@ -214,24 +205,19 @@ public final class PartitionState {
 
     Value get(int slot) {
         return switch (slot) {
-            case ADDING -> adding;
-            case DIRECTORIES -> directories;
-            case ELR -> eligible;
-            case ISR -> isr;
-            case LAST_KNOWN_ELR -> lastKnownEligible;
-            case LEADER -> leaderValue;
-            case LEADER_EPOCH -> leaderEpoch;
-            case RECOVERY -> recovery;
-            case PARTITION_EPOCH -> partitionEpoch;
-            case REMOVING -> removing;
-            case REPLICAS -> replicas;
-            default -> throw new IndexOutOfBoundsException(slot);
+            case ISR -> Packed.toIds(isr, rare.get(slot));
+            case LEADER -> Packed.toIds(leader, rare.get(slot));
+            case REPLICAS -> Packed.toIds(replicas, rare.get(slot));
+            case LEADER_EPOCH -> Packed.toEpoch(leaderEpoch, rare.get(slot));
+            case PARTITION_EPOCH -> Packed.toEpoch(partitionEpoch, rare.get(slot));
+            case DIRECTORIES -> directories == null ? rare.get(slot) : new Value.Directories(directories());
+            default -> rare.get(slot);
         };
     }
 
     Value get(String attribute) {
         int slot = slot(attribute);
-        return slot < SLOTS ? get(slot) : others.get(attribute);
+        return slot < SLOTS ? get(slot) : others().get(attribute);
     }
 
     /** The slot of an attribute; {@link #SLOTS} for all that have none. */
@@ -240,46 +226,42 @@ public final class PartitionState {
         return slot < 0 ? SLOTS : slot;
     }
 
+    /** Fields that later releases of Kafka add. */
     Values others() {
-        return others;
+        return rare.others();
     }
 
     Value[] copyOfSlots() {
-        return new Value[] {adding, directories, eligible, isr, lastKnownEligible, leaderValue, leaderEpoch, recovery,
-            partitionEpoch, removing, replicas};
+        Value[] slots = new Value[SLOTS];
+        for (int slot = 0; slot < SLOTS; slot++) {
+            slots[slot] = get(slot);
+        }
+        return slots;
     }
 
-    PartitionState with(int slot, Value value) {
-        Value[] changed = copyOfSlots();
-        changed[slot] = value;
-        return new PartitionState(changed, others);
-    }
-
+    /** The same values by name. */
     Values values() {
-        Values built = named;
-        if (built == null) {
-            String[] names = new String[SLOTS];
-            Value[] values = new Value[SLOTS];
-            int size = 0;
-            for (int slot = 0; slot < SLOTS; slot++) {
-                if (get(slot) != Value.NONE) {
-                    names[size] = NAMES[slot];
-                    values[size++] = get(slot);
-                }
+        String[] names = new String[SLOTS];
+        Value[] values = new Value[SLOTS];
+        int size = 0;
+        for (int slot = 0; slot < SLOTS; slot++) {
+            Value value = get(slot);
+            if (value != Value.NONE) {
+                names[size] = NAMES[slot];
+                values[size++] = value;
             }
-            built = new Values(Arrays.copyOf(names, size), Arrays.copyOf(values, size), Value.NONE);
-            for (int i = 0; i < others.names.length; i++) {
-                built = new Patch(false).set(others.names[i], others.values[i]).on(built).after();
-            }
-            named = built;
+        }
+        Values built = new Values(Arrays.copyOf(names, size), Arrays.copyOf(values, size), Value.NONE);
+        Values others = others();
+        for (int i = 0; i < others.names.length; i++) {
+            built = new Patch(false).set(others.names[i], others.values[i]).on(built).after();
         }
         return built;
     }
 
     @Override
     public boolean equals(Object other) {
-        return this == other || other instanceof PartitionState that && Arrays.equals(copyOfSlots(), that.copyOfSlots())
-            && (others == that.others || others.equals(that.others));
+        return other instanceof PartitionState that && slotsUnlike(that) == 0;
     }
 
     @Override

@@ -36,33 +36,39 @@ public final class Partitions {
     }
 
     /** A PartitionRecord sets every attribute, a PartitionChangeRecord the fields that it has. */
-    static void read(DecodedRecord in, boolean whole, PartitionEdit edit) {
-        DirectoryId topic = in.uuid(in.field(DecodedRecord.ROOT, "topicId"));
-        edit.begin(topic.mostSignificant(), topic.leastSignificant(),
-            (int) in.number(in.field(DecodedRecord.ROOT, "partitionId")), whole);
+    static PartitionEdit read(DecodedRecord in, boolean whole) {
+        Value[] slots = RareValues.filled(Value.NONE);
+        int touched = 0;
+        Patch others = null;
         for (int field = in.first(DecodedRecord.ROOT); field < in.end(DecodedRecord.ROOT); field = in.end(field)) {
-            String name = in.name(field);
-            if (!in.isGiven(field)) {
+            Value value = in.isGiven(field) ? value(in, field, whole) : null;
+            if (value == null) {
                 continue;
             }
-            switch (name) {
-                case "partitionId", "topicId", "_unknownTaggedFields" -> {
-                }
-                case LEADER -> {
-                    if (whole || in.number(field) != NO_CHANGE) {
-                        edit.set(LEADER, leader((int) in.number(field)));
-                    }
-                }
-                case LEADER_RECOVERY_STATE -> {
-                    if (in.number(field) >= 0) {
-                        edit.set(name, recovery((int) in.number(field)));
-                    }
-                }
-                case ISR, REPLICAS -> edit.set(name, Shapes.ids(in, field));
-                case DIRECTORIES -> edit.set(name, directories(in, field));
-                default -> edit.set(name, Shapes.value(in, field));
+            int slot = PartitionState.slot(in.name(field));
+            if (slot < PartitionState.SLOTS) {
+                slots[slot] = value;
+                touched |= 1 << slot;
+            } else {
+                others = (others == null ? new Patch(false) : others).set(in.name(field), value);
             }
         }
+        DirectoryId topic = in.uuid(in.field(DecodedRecord.ROOT, "topicId"));
+        PartitionKey key = new PartitionKey(topic.mostSignificant(), topic.leastSignificant(),
+            (int) in.number(in.field(DecodedRecord.ROOT, "partitionId")));
+        return new PartitionEdit(key, whole, touched, PartitionState.of(slots, Values.NONE), others);
+    }
+
+    /** Null if the field sets no attribute. */
+    private static Value value(DecodedRecord in, int field, boolean whole) {
+        return switch (in.name(field)) {
+            case "partitionId", "topicId", "_unknownTaggedFields" -> null;
+            case LEADER -> whole || in.number(field) != NO_CHANGE ? leader((int) in.number(field)) : null;
+            case LEADER_RECOVERY_STATE -> in.number(field) >= 0 ? recovery((int) in.number(field)) : null;
+            case ISR, REPLICAS -> Shapes.ids(in, field);
+            case DIRECTORIES -> directories(in, field);
+            default -> Shapes.value(in, field);
+        };
     }
 
     /** What a ClearElrRecord does. It changes only partitions with eligible leaders. */
@@ -72,9 +78,9 @@ public final class Partitions {
         if (eligible == Value.NONE && lastKnown == Value.NONE) {
             return before;
         }
-        return before.with(PartitionState.ELR, Value.NONE).with(PartitionState.LAST_KNOWN_ELR, Value.NONE)
-            .with(PartitionState.PARTITION_EPOCH, eligible.isGiven() || lastKnown.isGiven()
-                ? PartitionEdit.plus(before.get(PartitionState.PARTITION_EPOCH), 1) : Value.UNKNOWN);
+        PartitionState cleared = before.with(1 << PartitionState.ELR | 1 << PartitionState.LAST_KNOWN_ELR, PartitionState.ABSENT,
+            0, 1);
+        return eligible.isGiven() || lastKnown.isGiven() ? cleared : cleared.with(PartitionState.PARTITION_EPOCH, Value.UNKNOWN);
     }
 
     private static Value leader(int id) {
@@ -90,16 +96,11 @@ public final class Partitions {
         for (int element = in.first(field); element < in.end(field); element = in.end(element)) {
             ids.add(in.uuid(element));
         }
-        return directories(ids);
+        return ids.stream().anyMatch(Partitions::isAssigned) ? new Value.Directories(ids) : Value.NONE;
     }
 
     /** Ids below 2 mean that no directory is known yet. A list of only such ids counts as no value. */
-    static Value directories(List<DirectoryId> ids) {
-        for (int i = 0; i < ids.size(); i++) {
-            if (ids.get(i).mostSignificant() != 0 || ids.get(i).leastSignificant() > 1) {
-                return new Value.Directories(ids);
-            }
-        }
-        return Value.NONE;
+    static boolean isAssigned(DirectoryId id) {
+        return id.mostSignificant() != 0 || id.leastSignificant() > 1;
     }
 }

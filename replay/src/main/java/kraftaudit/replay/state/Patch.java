@@ -10,8 +10,9 @@ final class Patch {
     private String[] names = new String[4];
     private Value[] values = new Value[4];
     private int size;
-    /** The last result. Checkpoints repeat their records, each time on the same values. */
+    /** The last result, from the second on: a node that restarts again and again repeats its record on the same values. */
     private Step last;
+    private boolean used;
 
     /** @param replaces whether attributes that are not set here are removed */
     Patch(boolean replaces) {
@@ -54,10 +55,28 @@ final class Patch {
 
     /** Applies the patch. Equal values give the same step again. */
     Step on(Values before) {
-        if (last == null || last.before() != before && !last.before().equals(before)) {
-            last = step(before);
+        if (last != null && (last.before() == before || last.before().equals(before))) {
+            return last;
         }
-        return last;
+        Step step = step(before);
+        last = used ? step : null;
+        used = true;
+        return step;
+    }
+
+    /** Whether it would leave these values as they are. */
+    boolean fits(Values before) {
+        for (int i = 0; i < size; i++) {
+            if (!values[i].equals(before.get(names[i]))) {
+                return false;
+            }
+        }
+        for (int i = 0; replaces && i < before.names.length; i++) {
+            if (before.values[i] != Value.NONE && get(before.names[i]) == null) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Step step(Values before) {

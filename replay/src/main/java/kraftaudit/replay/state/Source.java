@@ -24,18 +24,22 @@ final class Source {
         timestamp = in.baseTimestamp();
     }
 
-    /** The record is at an offset in the batch of another source. */
-    void moveTo(Source batch, long recordOffset) {
-        checkpoint = batch.checkpoint;
+    void moveTo(Source other) {
+        checkpoint = other.checkpoint;
+        offset = other.offset;
+        baseOffset = other.baseOffset;
+        epoch = other.epoch;
+        timestamp = other.timestamp;
+    }
+
+    /** The record is at another offset of the same batch. */
+    void moveTo(long recordOffset) {
         offset = recordOffset;
-        baseOffset = batch.baseOffset;
-        epoch = batch.epoch;
-        timestamp = batch.timestamp;
     }
 
     Source copy() {
         Source copy = new Source(checkpoint);
-        copy.moveTo(this, offset);
+        copy.moveTo(this);
         return copy;
     }
 

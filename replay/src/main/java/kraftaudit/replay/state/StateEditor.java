@@ -9,9 +9,6 @@ final class StateEditor implements Edit.Sink {
     private final Change.Listener listener;
     private final Consumer<Unreplayable> faults;
     private final Patch removal = new Patch(true);
-    private final PartitionEntity[] partitions = new PartitionEntity[PartitionEdit.AT_ONCE];
-    /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
-    private int fetched;
 
     StateEditor(ClusterState state, Change.Listener listener, Consumer<Unreplayable> faults) {
         this.state = state;
@@ -42,59 +39,69 @@ final class StateEditor implements Edit.Sink {
 
     // ---- partitions ----
 
-    /** Each loop goes one step further on the way to the values of all these partitions. */
     @Override
-    public void expect(PartitionEdit[] edits, int count) {
-        int read = 0;
-        for (int i = 0; i < count; i++) {
-            partitions[i] = state.recentPartition(edits[i]);
+    public void expect(int[] hashes, int from, int to) {
+        state.expect(hashes, from, to);
+    }
+
+    @Override
+    public void edit(PlainChanges changes, int index, Source source) {
+        PartitionEntity partition = state.findPartition(changes, index);
+        PartitionState before = partition == null ? null : partition.partitionState();
+        if (before == null || before.isr == Packed.TOO_LARGE || state.doubtedBelow() > 0) {
+            edit(changes.edit(index), source);
+        } else {
+            move(partition, before, changes.on(index, before), source);
         }
-        for (int i = 0; i < count; i++) {
-            read += partitions[i] == null ? 0 : partitions[i].partitionState().isrCount();
-        }
-        fetched += read;
     }
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        PartitionEntity partition = state.findPartition(edit);
+        PartitionEntity partition = state.findPartition(edit.key());
         if (partition == null) {
-            add(state.findTopic(edit.topic()), edit, source);
+            add(state.findTopic(edit.key().topic()), edit, source);
             return;
         }
         PartitionState before = state.certain(partition);
         if (state.doubtedBelow() > 0) {
             // The epochs are counted record by record, and nobody knows how many records are missing.
             partition.reset(partition.partitionState()
-                .with(PartitionState.PARTITION_EPOCH, before.get(PartitionState.PARTITION_EPOCH))
-                .with(PartitionState.LEADER_EPOCH, before.get(PartitionState.LEADER_EPOCH)));
+                .with(1 << PartitionState.PARTITION_EPOCH | 1 << PartitionState.LEADER_EPOCH, before));
         }
-        move(partition, before, new PartitionState(before, edit), source);
+        move(partition, before, edit.on(before), source);
     }
 
     private void add(NamedEntity known, PartitionEdit edit, Source source) {
         if (known == null) {
-            missing(Unreplayable.Reason.UNKNOWN_TOPIC, edit.topic(), source);
+            missing(Unreplayable.Reason.UNKNOWN_TOPIC, edit.key().topic(), source);
         } else if (!edit.creates()) {
-            missing(Unreplayable.Reason.UNKNOWN_PARTITION, known.name() + "-" + edit.partition(), source);
+            missing(Unreplayable.Reason.UNKNOWN_PARTITION, known.name() + "-" + edit.key().partition(), source);
         }
-        NamedEntity topic = known != null ? known : state.add(Target.byId(Kind.TOPIC, edit.topic()), Values.UNKNOWN);
+        NamedEntity topic = known != null ? known : state.add(Target.byId(Kind.TOPIC, edit.key().topic()), Values.UNKNOWN);
         PartitionState before = edit.creates() ? PartitionState.ABSENT : PartitionState.UNKNOWN;
         Origin origin = source.origin();
-        PartitionEntity partition = new PartitionEntity(topic, edit.partition(), new PartitionState(before, edit), origin);
-        topic.partitions().put(edit.partition(), partition);
+        PartitionState after = edit.on(before);
+        PartitionEntity partition = state.addPartition(topic, edit.key().partition(), after, origin);
         if (listener != Change.Listener.NONE) {
-            listener.partitionChanged(new PartitionChange(partition, before, partition.partitionState(), origin,
-                source.baseOffset()));
+            listener.partitionChanged(new PartitionChange(partition, before, after, origin, source.baseOffset()));
         }
     }
 
     private void move(PartitionEntity partition, PartitionState before, PartitionState after, Source source) {
         Origin origin = source.origin();
-        partition.move(before, after, origin);
+        moveSilently(partition, before, after, origin);
         if (listener != Change.Listener.NONE) {
             listener.partitionChanged(new PartitionChange(partition, before, after, origin, source.baseOffset()));
         }
+    }
+
+    /** Values that are doubted after a gap are unknown in both states, but the partition keeps them. */
+    private void moveSilently(PartitionEntity partition, PartitionState before, PartitionState after, Origin origin) {
+        int changed = before.slotsUnlike(after);
+        boolean doubted = state.doubtedBelow() > 0 && after.exists();
+        partition.reset(doubted ? partition.partitionState().with(changed, after).withOthers(after.others()) : after);
+        partition.setBy(changed, origin);
+        state.edited(partition);
     }
 
     private void clearElr(String name, Source source) {
@@ -103,6 +110,7 @@ final class StateEditor implements Edit.Sink {
             if (name.isEmpty() || topic.name().equals(name)) {
                 topic.partitions().all().forEach(partition -> clearElr(partition, source));
             } else if (unknown && !topic.isNamed()) {
+                state.edited(topic);
                 topic.partitions().all().forEach(partition -> partition.reset(partition.partitionState()
                     .with(PartitionState.ELR, Value.UNKNOWN).with(PartitionState.LAST_KNOWN_ELR, Value.UNKNOWN)
                     .with(PartitionState.PARTITION_EPOCH, Value.UNKNOWN)));
@@ -115,7 +123,7 @@ final class StateEditor implements Edit.Sink {
         if (before.eligible().count() + before.lastKnownEligible().count() > 0) {
             move(partition, before, Partitions.clearElr(before), source);
         } else {
-            partition.move(before, Partitions.clearElr(before), source.origin());
+            moveSilently(partition, before, Partitions.clearElr(before), source.origin());
         }
     }
 
@@ -171,6 +179,7 @@ final class StateEditor implements Edit.Sink {
                 && state.certain(entity, name) == Value.UNKNOWN).forEach(name -> entity.set(name, Value.UNKNOWN, origin));
         }
         Patch.Step step = entity.apply(patch, origin);
+        state.edited(entity);
         if (step.after().isEmpty()) {
             state.forget(entity.target());
         }
@@ -215,8 +224,7 @@ final class StateEditor implements Edit.Sink {
                 source));
         } else {
             // Any of them may have been the settings of this topic.
-            state.all(Kind.CONFIG).stream().filter(Entity::isIncomplete).map(Entity::target)
-                .filter(this::isOrphan).toList().forEach(state::forget);
+            state.incompleteConfigs().map(Entity::target).filter(this::isOrphan).toList().forEach(state::forget);
         }
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import kraftaudit.reader.record.RecordSchema;
@@ -16,8 +17,13 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Replayed;
+import kraftaudit.written.Batches;
 import kraftaudit.written.BigLogs;
+import kraftaudit.written.DataValues;
 import kraftaudit.written.NodeDirectory;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +59,30 @@ class KnownRecordsTest {
             again.position(again.position() + Long.BYTES + Integer.BYTES + again.getInt(again.position() + Long.BYTES));
         }
         new NodeDirectory().segment(0, log).write(folder);
+        assertSame(folder);
+    }
+
+    /** Half of the changes have a byte that is wrong, missing or too many. */
+    @ParameterizedTest
+    @ValueSource(longs = {10, 11})
+    void sameStateAndChangesIfRecordsOfPartitionsAreOdd(long seed, @TempDir Path folder) throws IOException {
+        Random random = new Random(seed);
+        Uuid topic = new Uuid(1, 2);
+        List<byte[]> values = new ArrayList<>(List.of(DataValues.topic("orders", topic), DataValues.of(new PartitionRecord()
+            .setTopicId(topic).setPartitionId(0).setReplicas(List.of(1)).setIsr(List.of(1)).setLeader(1), 0)));
+        for (int i = 0; i < 5000; i++) {
+            int unused = random.nextInt(Integer.SIZE);
+            byte[] value = DataValues.of(new PartitionChangeRecord().setTopicId(topic).setPartitionId(0)
+                .setIsr(random.nextBoolean() ? null : random.ints(random.nextInt(9)).map(id -> id >>> unused).boxed().toList())
+                .setLeader(random.nextInt(-3, 3)), random.nextInt(3));
+            switch (random.nextInt(6)) {
+                case 0, 1 -> value[random.nextInt(value.length)] = (byte) random.nextInt(-2, 12);
+                case 2 -> value = Arrays.copyOf(value, value.length + random.nextInt(-7, 7));
+                default -> { }
+            }
+            values.add(value);
+        }
+        new NodeDirectory().segment(0, Batches.data(0, 1, 1000, values.toArray(byte[][]::new))).write(folder);
         assertSame(folder);
     }
 

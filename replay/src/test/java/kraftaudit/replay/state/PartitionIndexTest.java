@@ -5,29 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import kraftaudit.reader.identity.DirectoryId;
 import org.junit.jupiter.api.Test;
 
 /** {@link PartitionIndex} beside a {@link HashMap}. */
 class PartitionIndexTest {
-    private record Named(long topicMost, long topicLeast, int partition) implements PartitionIndex.Key {
-    }
-
     @Test
     void itAnswersAsAMapDoes() {
         Random random = new Random(1);
-        PartitionIndex<Named> index = new PartitionIndex<>();
-        Map<Named, Named> map = new HashMap<>();
-        PartitionEdit edit = new PartitionEdit();
+        PartitionIndex index = new PartitionIndex();
+        Map<PartitionKey, PartitionEntity> map = new HashMap<>();
         for (int step = 0; step < 100_000; step++) {
-            Named key = new Named(random.nextInt(8), random.nextInt(8), random.nextInt(2 + step / 2000) - 1);
-            edit.begin(key.topicMost(), key.topicLeast(), key.partition(), false);
-            assertSame(map.get(key), index.get(edit), "step " + step);
+            DirectoryId id = new DirectoryId(random.nextInt(8), random.nextInt(8));
+            NamedEntity topic = new NamedEntity(Target.byId(Kind.TOPIC, id), Values.NONE, 1);
+            int number = random.nextInt(2 + step / 2000) - 1;
+            PartitionEntity partition = new PartitionEntity(topic, number, PartitionState.UNKNOWN, null);
+            assertSame(map.get(partition.key()), index.get(id.mostSignificant(), id.leastSignificant(), number), "step " + step);
             if (random.nextInt(3) == 0) {
-                index.remove(key);
-                map.remove(key);
+                index.remove(partition);
+                map.remove(partition.key());
             } else {
-                index.put(key);
-                map.put(key, key);
+                index.put(partition);
+                map.put(partition.key(), partition);
             }
         }
     }

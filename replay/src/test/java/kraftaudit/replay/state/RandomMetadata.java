@@ -116,6 +116,10 @@ final class RandomMetadata {
     }
 
     private List<Integer> ids() {
+        if (random.nextInt(8) == 0) {
+            // Lists that are too long to be packed, or whose ids are too large.
+            return random.ints(random.nextInt(10), 1, 2 << random.nextInt(30)).distinct().boxed().toList();
+        }
         return IntStream.range(0, random.nextInt(4)).map(i -> 1 + random.nextInt(5)).distinct().boxed().toList();
     }
 
