@@ -1,8 +1,6 @@
 package kraftaudit.replay;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +22,7 @@ final class Variants {
 
     /** The same copies in the same order. */
     static List<CopyHistory> marked(List<CopyHistory> copies) {
-        if (allAgree(copies)) {
+        if (BatchComparison.allAgree(copies)) {
             return copies;
         }
         List<Map<Long, Long>> variants = copies.stream().<Map<Long, Long>>map(copy -> new HashMap<>()).toList();
@@ -39,29 +37,6 @@ final class Variants {
             }
         }
         return IntStream.range(0, copies.size()).mapToObj(i -> with(copies.get(i), variants.get(i))).toList();
-    }
-
-    /** A copy that agrees with a longer one, which has all its records, agrees with whatever that one agrees with. */
-    private static boolean allAgree(List<CopyHistory> copies) {
-        List<CopyHistory> longestFirst = copies.stream().filter(copy -> !copy.held().isEmpty())
-            .sorted(Comparator.comparingLong(copy -> copy.held().startOffset() - copy.held().endOffset())).toList();
-        List<CopyHistory> distinct = new ArrayList<>();
-        for (CopyHistory copy : longestFirst) {
-            Optional<CopyHistory> cover = distinct.stream().filter(longer -> covers(longer.held(), copy.held())).findFirst();
-            if (cover.map(List::of).orElse(distinct).stream().anyMatch(other -> difference(other, copy).isPresent())) {
-                return false;
-            }
-            if (cover.isEmpty()) {
-                distinct.add(copy);
-            }
-        }
-        return true;
-    }
-
-    private static boolean covers(HeldOffsets longer, HeldOffsets shorter) {
-        long shared = longer.overlaps(shorter).stream().filter(HeldOffsets.Overlap::isShared)
-            .mapToLong(overlap -> overlap.to() - overlap.from()).sum();
-        return shared == shorter.ranges().stream().mapToLong(range -> range.endOffset() - range.baseOffset()).sum();
     }
 
     private static Optional<BatchComparison.Difference> difference(CopyHistory one, CopyHistory other) {

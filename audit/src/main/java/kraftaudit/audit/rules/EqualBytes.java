@@ -22,6 +22,7 @@ final class EqualBytes {
     static void check(ClusterInput input, Verdict verdict) {
         List<CopyHistory> copies = input.cluster().copies();
         int[] kinds = kinds(copies);
+        boolean agree = BatchComparison.allAgree(copies);
         Map<Long, Relation> known = new HashMap<>();
         for (int i = 0; i < copies.size(); i++) {
             for (int j = i + 1; j < copies.size(); j++) {
@@ -29,7 +30,7 @@ final class EqualBytes {
                 if (kinds[i] == kinds[j] && !copies.get(i).held().isEmpty() || known.get(pair) == Relation.EQUAL) {
                     verdict.examined();
                 } else if (known.get(pair) != Relation.APART) {
-                    known.put(pair, compare(copies.get(i), copies.get(j), verdict));
+                    known.put(pair, compare(copies.get(i), copies.get(j), agree, verdict));
                 }
             }
         }
@@ -62,12 +63,16 @@ final class EqualBytes {
         return kinds;
     }
 
-    private static Relation compare(CopyHistory one, CopyHistory other, Verdict verdict) {
+    /** @param agree whether all copies are known to agree */
+    private static Relation compare(CopyHistory one, CopyHistory other, boolean agree, Verdict verdict) {
         BatchComparison comparison = new BatchComparison(one, other);
         if (!comparison.overlap()) {
             return Relation.APART;
         }
         verdict.examined();
+        if (agree) {
+            return Relation.EQUAL;
+        }
         try {
             Optional<Batch> different = comparison.firstDifference().map(BatchComparison.Difference::other);
             different.ifPresent(batch -> verdict.broken(

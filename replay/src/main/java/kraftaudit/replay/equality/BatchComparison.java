@@ -2,6 +2,7 @@ package kraftaudit.replay.equality;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,40 @@ public final class BatchComparison {
     public BatchComparison(CopyHistory one, CopyHistory other) {
         this.one = one;
         this.other = other;
+    }
+
+    /**
+     * False if two copies differ, or one cannot be read again. Not every pair is compared: a copy that agrees with a longer
+     * one, which has all its records, agrees with whatever that one agrees with.
+     */
+    public static boolean allAgree(List<CopyHistory> copies) {
+        List<CopyHistory> longestFirst = copies.stream().filter(copy -> !copy.held().isEmpty())
+            .sorted(Comparator.comparingLong(copy -> copy.held().startOffset() - copy.held().endOffset())).toList();
+        List<CopyHistory> distinct = new ArrayList<>();
+        for (CopyHistory copy : longestFirst) {
+            Optional<CopyHistory> cover = distinct.stream().filter(longer -> covers(longer.held(), copy.held())).findFirst();
+            if (!cover.map(List::of).orElse(distinct).stream().allMatch(other -> new BatchComparison(other, copy).agrees())) {
+                return false;
+            }
+            if (cover.isEmpty()) {
+                distinct.add(copy);
+            }
+        }
+        return true;
+    }
+
+    private static boolean covers(HeldOffsets longer, HeldOffsets shorter) {
+        long shared = longer.overlaps(shorter).stream().filter(HeldOffsets.Overlap::isShared)
+            .mapToLong(overlap -> overlap.to() - overlap.from()).sum();
+        return shared == shorter.ranges().stream().mapToLong(range -> range.endOffset() - range.baseOffset()).sum();
+    }
+
+    private boolean agrees() {
+        try {
+            return firstDifference().isEmpty();
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** Whether both hold some offset in the same epoch. */
