@@ -65,6 +65,9 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
                 answers.lastChange()));
         }
         Triage triage = Diagnoser.of(report, doubts::get);
+        for (int i = 0; i < clusters.size(); i++) {
+            clusters.set(i, clusters.get(i).under(triage.plan(), report.clusters().get(i)));
+        }
         List<Transition> told = clusters.stream().flatMap(cluster -> cluster.lastChange().change().stream())
             .filter(change -> change.status() != Status.PROVEN).toList();
         Set<String> sentences = new LinkedHashSet<>(List.of(lead(triage)));

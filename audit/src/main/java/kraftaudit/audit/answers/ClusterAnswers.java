@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -75,6 +76,12 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from, report.leaders(), kip1262,
             undecided,
             voters(history), found, Overview.of(report.analysis(), voters, brief));
+    }
+
+    /** See {@link NextStart#under}. */
+    ClusterAnswers under(List<PlanStep> plan, ClusterReport report) {
+        return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided,
+            voters, findings, overview.under(plan, report.analysis()));
     }
 
     /** All answers, in the order of every output. */

@@ -19,8 +19,7 @@ import kraftaudit.audit.words.Names;
 public record NodeAnswer(String question, String answer, String reason) implements Answer {
 
     /** The next start comes first. */
-    static List<NodeAnswer> of(Analysis analysis) {
-        NextStart start = NextStart.of(analysis);
+    static List<NodeAnswer> of(Analysis analysis, NextStart start) {
         return Stream.of(Optional.of(start(start, analysis.replicas().areExamined())),
             analysis.migration().map(one -> new NodeAnswer("Migration", MigrationWords.phase(one), MigrationWords.progress(one))),
             analysis.upgrade().map(release -> upgrade(analysis, start, release))).flatMap(Optional::stream).toList();

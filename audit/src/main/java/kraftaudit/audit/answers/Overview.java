@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.words.IncidentWords;
@@ -41,7 +42,7 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
     }
 
     static Overview of(Analysis analysis, CommittedVoters voters, List<Answer> brief) {
-        List<NodeAnswer> ofNodes = NodeAnswer.of(analysis);
+        List<NodeAnswer> ofNodes = NodeAnswer.of(analysis, NextStart.of(analysis));
         List<String> nodes = new ArrayList<>();
         copied(analysis.cluster(), voters.ids(), "voter").ifPresent(nodes::add);
         analysis.end().flatMap(end -> copied(analysis.cluster(), end.entities(Kind.BROKER).map(Entity::nodeId).toList(),
@@ -54,6 +55,12 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
                 NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
                 Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))));
+    }
+
+    /** See {@link NextStart#under}. */
+    Overview under(List<PlanStep> plan, Analysis analysis) {
+        NextStart planned = start.under(plan, analysis.cluster());
+        return new Overview(coverage, examined, incidents, routine, brief, NodeAnswer.of(analysis, planned), planned, losses);
     }
 
     /** The times of the first and the last record. */

@@ -99,7 +99,7 @@ final class PartitionsCommand extends CaptureCommand {
         for (CaptureHistory cluster : capture.clusters()) {
             ChosenPartitions chosen = ChosenPartitions.of(capture.analysis(cluster).orThrow(), wanted);
             if (format.format() == FormatOption.Format.TEXT && folder.isEmpty()) {
-                PartitionsText.write(page.blank(), chosen, details);
+                PartitionsText.write(page.blank(), chosen, answers.triage(), details);
             } else if (chosen.analysis().replicas().areExamined()) {
                 // Otherwise every row says that it was not copied.
                 tellOfMissing(chosen.limits());

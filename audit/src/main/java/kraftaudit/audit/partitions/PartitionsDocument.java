@@ -60,12 +60,12 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
 
     public static PartitionsDocument of(List<ChosenPartitions> clusters, Triage triage) {
         return new PartitionsDocument(Documents.SCHEMA_VERSION, TriageTables.entries(triage), triage.plan(),
-            clusters.stream().map(PartitionsDocument::cluster).toList());
+            clusters.stream().map(chosen -> cluster(chosen, triage)).toList());
     }
 
-    private static ClusterPartitions cluster(ChosenPartitions chosen) {
+    private static ClusterPartitions cluster(ChosenPartitions chosen, Triage triage) {
         Analysis analysis = chosen.analysis();
-        NextStart start = NextStart.of(analysis);
+        NextStart start = NextStart.of(analysis).under(triage.plan(), analysis.cluster());
         Map<Integer, String> copies = new HashMap<>();
         analysis.nodes().forEach(node -> copies.put(node.id(), BrokerCopy.history(node, analysis.cluster())
             .map(copy -> copy.id().name()).orElse(node.id() < 0 ? null : "node" + node.id())));

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.replicas.Outlook;
@@ -44,8 +45,8 @@ public final class PartitionsText {
     }
 
     /** @param details whether to list every partition */
-    public static void write(Page page, ChosenPartitions chosen, boolean details) {
-        new PartitionsText(page, chosen.analysis()).write(chosen, details);
+    public static void write(Page page, ChosenPartitions chosen, Triage triage, boolean details) {
+        new PartitionsText(page, chosen.analysis()).write(chosen, triage, details);
     }
 
     /** One partition with its replicas. */
@@ -53,8 +54,10 @@ public final class PartitionsText {
         new PartitionsText(page, analysis).partition(partition);
     }
 
-    private void write(ChosenPartitions chosen, boolean details) {
-        NextStart start = NextStart.of(analysis);
+    private void write(ChosenPartitions chosen, Triage triage, boolean details) {
+        NextStart start = NextStart.of(analysis).under(triage.plan(), analysis.cluster());
+        boolean held = start.nodes().stream().anyMatch(node -> node.result() == NextStart.Result.DO_NOT_START);
+        String calm = held ? "no trouble was found in their folders, but not every node may start." : "no trouble was found.";
         Set<Entity> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.OFFLINE).stream()).filter(Episode::lasts)
             .flatMap(episode -> episode.partition().stream()).collect(Collectors.toSet());
@@ -64,7 +67,7 @@ public final class PartitionsText {
             .sorted(Comparator.comparing((Outlook one) -> one.replicas().stream().allMatch(row -> row.discard().isEmpty()))
                 .thenComparing(one -> !one.isOffline())).toList();
         page.line(0, 2, Words.cluster(analysis.cluster()) + ": " + Names.count(chosen.partitions().size(), "partition") + ", "
-            + (troubled.isEmpty() ? "no trouble was found." : Names.number(troubled.size()) + " in trouble."));
+            + (troubled.isEmpty() ? calm : Names.number(troubled.size()) + " in trouble."));
         chosen.limits().forEach(sentence -> page.line(0, 2, sentence));
         page.heading("At the next start");
         start.nodes().forEach(node -> page.line(2, 4, node(node)));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
@@ -23,6 +24,7 @@ import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
@@ -184,6 +186,21 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             || copy.scan().scans().stream().flatMap(scan -> scan.regions().stream()).anyMatch(Damage.class::isInstance)
             || copy.held().startOffset() > copy.checkpoints().stream().filter(CheckpointFacts::usable)
                 .mapToLong(one -> one.id().endOffset()).max().orElse(0);
+    }
+
+    /** The same, but no node counts as starting that the plan holds back, perhaps because of trouble on other nodes. */
+    public NextStart under(List<PlanStep> plan, CaptureHistory cluster) {
+        String clusterId = String.join(";", cluster.clusterIds());
+        List<PlanStep> holds = plan.stream()
+            .filter(step -> step.clusterId().equals(clusterId) && Type.valueOf(step.action()).holdsBack()).toList();
+        return new NextStart(nodes.stream().map(node -> isHeld(node, holds)
+            ? new NodeStart(node.id(), node.name(), Result.DO_NOT_START, node.unexamined(), node.fates()) : node).toList(),
+            problems);
+    }
+
+    private static boolean isHeld(NodeStart node, List<PlanStep> holds) {
+        return node.result().compareTo(Result.UNKNOWN) >= 0
+            && holds.stream().anyMatch(step -> step.nodes().isEmpty() || step.nodes().contains(node.id()));
     }
 
     /** A problem with its node, as a clause: {@code do not start broker 13: it would ...}. */

@@ -35,6 +35,19 @@ class IncompleteCopiesTest {
     }
 
     @Test
+    void aSoundNodeDoesNotStartWhileThePlanHoldsEveryNode() throws IOException {
+        unpack("lost-quorum", "node2/data/", "node3/data/");
+        Files.createDirectory(folder.resolve("node2/data"));
+        Files.createDirectory(folder.resolve("node3/data"));
+        String text = Ran.run("partitions", "--stopped", folder.toString()).flat();
+        assertTrue(text.contains("broker 1: DO NOT START") && text.contains("not every node may start"), text);
+        String json = Ran.run("partitions", "--stopped", "--format", "json", folder.toString()).flat();
+        assertTrue(json.contains("DO_NOT_START") && !json.contains("\"STARTS\""), json);
+        String details = Ran.run("audit", "--stopped", "--details", folder.toString()).flat();
+        assertTrue(details.contains("Next start DO NOT START broker 1"), details);
+    }
+
+    @Test
     void oneVoterWithAnUnformattedDiskJoinsTheOldQuorumLast() throws IOException {
         unpack("power-loss", "node2/data/");
         Files.createDirectory(folder.resolve("node2/data"));
