@@ -96,7 +96,7 @@ final class AuditCommand extends CaptureCommand {
 
     @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "text",
         description = "${COMPLETION-CANDIDATES} (default text)")
-    private Format format;
+    private Format format = Format.TEXT;
 
     @Option(names = "--details", description = "text: also show proofs, every rule, and files that were not used")
     private boolean details;
@@ -121,7 +121,7 @@ final class AuditCommand extends CaptureCommand {
     private boolean withAccess;
 
     @Mixin
-    private AuthorizerOptions authorizer;
+    private AuthorizerOptions authorizer = new AuthorizerOptions();
 
     @Option(names = "--case", paramLabel = "NAME", description = "--output: name of the case, for the first page of the report")
     private Optional<String> caseName = Optional.empty();
@@ -144,11 +144,11 @@ final class AuditCommand extends CaptureCommand {
     private Optional<String> upgrade = Optional.empty();
 
     @Mixin
-    private PeriodOptions period;
+    private PeriodOptions period = new PeriodOptions();
 
     @Option(names = "--fail-on", paramLabel = "SEVERITY", defaultValue = "irregular",
         description = "exit 1 for findings of this severity and above: ${COMPLETION-CANDIDATES} (default irregular)")
-    private FailOn failOn;
+    private FailOn failOn = FailOn.IRREGULAR;
 
     @Override
     public List<String> columns() {
@@ -201,7 +201,7 @@ final class AuditCommand extends CaptureCommand {
         if (each && format == Format.SARIF) {
             throw new WrongUsage("--each: SARIF describes a single capture; --output writes one for each");
         }
-        if (!tables().isEmpty() && folder.isEmpty()) {
+        if ((withState || withChanges || withAccess) && folder.isEmpty()) {
             String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
             throw new WrongUsage("--with-" + table + " goes with --output; `kraft-audit " + table + "` prints it");
         }

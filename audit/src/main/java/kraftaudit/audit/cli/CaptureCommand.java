@@ -1,6 +1,8 @@
 package kraftaudit.audit.cli;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,11 +33,14 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private static final int MANY = 50;
 
     @Mixin
-    private InputOptions input;
+    private InputOptions input = new InputOptions();
     @Mixin
-    private OutputOptions output;
+    private OutputOptions output = new OutputOptions();
+    /** Null in a run {@link #withoutOptions}. */
     @Spec
     private CommandSpec spec;
+    private PrintWriter out;
+    private PrintWriter err;
 
     InputOptions input() {
         return input;
@@ -78,27 +83,42 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     abstract int answer(CaptureInput capture) throws Exception;
 
     void print(String text) {
-        spec.commandLine().getOut().print(text);
+        out.print(text);
     }
 
     /** Prints a line about the work if {@code --verbose} was given. */
     void remark(Supplier<String> line) {
         if (output.verbose()) {
-            CommandLineTool.problem(spec.commandLine().getErr(), line.get());
-            spec.commandLine().getErr().flush();
+            CommandLineTool.problem(err, line.get());
+            err.flush();
         }
     }
 
     /** Warns on stderr that parts of the log are in no copy. A table has no room for that. */
     void tellOfMissing(List<String> sentences) {
         if (!output.quiet()) {
-            sentences.forEach(sentence -> CommandLineTool.problem(spec.commandLine().getErr(), sentence));
-            spec.commandLine().getErr().flush();
+            sentences.forEach(sentence -> CommandLineTool.problem(err, sentence));
+            err.flush();
         }
     }
 
     @Override
     public final Integer call() throws Exception {
+        return runOn(spec.commandLine().getOut(), spec.commandLine().getErr());
+    }
+
+    /**
+     * Runs a command whose fields begin with their defaults. Fast path only: picocli has the same effect, but reading the options
+     * from their annotations takes a seventh of a short run.
+     */
+    final int withoutOptions(List<Path> paths, PrintWriter stdout, PrintWriter stderr) throws Exception {
+        input.use(paths);
+        return runOn(stdout, stderr);
+    }
+
+    private int runOn(PrintWriter stdout, PrintWriter stderr) throws Exception {
+        out = stdout;
+        err = stderr;
         check();
         return run(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
     }
@@ -123,8 +143,14 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /** Moments and filters that name nothing in the capture. They are told last, so that a long answer does not hide them. */
     private List<String> aboutOptions(CaptureInput capture) throws IOException {
-        spec.commandLine().getOut().flush();
-        List<Object> mixins = spec.mixins().values().stream().map(CommandSpec::userObject).toList();
+        out.flush();
+        if (spec == null) {
+            return List.of();
+        }
+        List<Object> mixins = new ArrayList<>();
+        for (CommandSpec mixin : spec.mixins().values()) {
+            mixins.add(mixin.userObject());
+        }
         List<String> sentences = new ArrayList<>();
         for (CaptureHistory cluster : capture.clusters()) {
             sentences.addAll(MomentNotes.of(spec, cluster, mixins.stream().anyMatch(PeriodOptions.class::isInstance)));
@@ -153,7 +179,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         remark(() -> "found " + capture.directories().size() + " log directories with " + files + " files, of which "
             + ProgressLine.bytes(bytes) + " are read, and " + capture.others().size() + " files and folders beside them");
         CaptureInput loaded;
-        try (ProgressLine line = new ProgressLine(spec.commandLine().getErr(), System::nanoTime)) {
+        try (ProgressLine line = new ProgressLine(err, System::nanoTime)) {
             loaded = Pipe.load(capture, settings, drawsProgress() ? line : Pipe.Progress.NONE, hashes);
         }
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
@@ -167,7 +193,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /** The options that were given about how to read the input, as words of a command line. */
     List<String> readingOptions() {
-        return readingOptions(spec);
+        return spec == null ? List.of() : readingOptions(spec);
     }
 
     static List<String> readingOptions(CommandSpec spec) {

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -133,9 +134,7 @@ public final class CommandLineTool {
         int code;
         try {
             String[] args = withoutHelpCommand(ArgumentFiles.expand(given));
-            code = Zone.within(ZoneOption.given(args), () ->
-                isUsual(args) ? alone(args[0], out, bytes, err, terminal).execute(Arrays.copyOfRange(args, 1, args.length))
-                : commandLine(List.of(args), out, bytes, err, terminal).execute(args));
+            code = Zone.within(ZoneOption.given(args), () -> execute(args, out, bytes, err, terminal));
         } catch (IOException argumentFile) {
             code = usage(err, argumentFile.getMessage());
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError fault) {
@@ -151,6 +150,33 @@ public final class CommandLineTool {
         }
         err.flush();
         return code;
+    }
+
+    private static int execute(String[] args, PrintWriter out, OutputStream bytes, PrintWriter err, Terminal terminal) {
+        if (!isUsual(args)) {
+            return commandLine(List.of(args), out, bytes, err, terminal).execute(args);
+        }
+        String[] rest = Arrays.copyOfRange(args, 1, args.length);
+        List<Path> paths = args[0].equals("audit") ? onlyPaths(rest) : List.of();
+        if (paths.isEmpty()) {
+            return alone(args[0], out, bytes, err, terminal).execute(rest);
+        }
+        AuditCommand audit = new AuditCommand();
+        audit.output().on(terminal);
+        try {
+            return audit.withoutOptions(paths, out, err);
+        } catch (Exception thrown) {
+            return thrown(err, thrown, false);
+        }
+    }
+
+    /** Empty if an argument may be something else. */
+    private static List<Path> onlyPaths(String[] args) {
+        try {
+            return Stream.of(args).anyMatch(arg -> arg.startsWith("-")) ? List.of() : Stream.of(args).map(Path::of).toList();
+        } catch (InvalidPathException leftToPicocli) {
+            return List.of();
+        }
     }
 
     private static CommandLine commandLine(List<String> args, PrintWriter out, OutputStream bytes, PrintWriter err,
@@ -201,15 +227,33 @@ public final class CommandLineTool {
     }
 
     private static CommandLine answering(CommandLine line, PrintWriter out, PrintWriter err) {
+        Handlers handlers = new Handlers(err);
         return line.setOut(out).setErr(err).setUsageHelpWidth(Style.WIDTH).setCaseInsensitiveEnumValuesAllowed(true)
             .setExpandAtFiles(false).setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-            .setParameterExceptionHandler((wrong, given) -> usage(err, message(wrong)))
-            .setExecutionExceptionHandler((thrown, command, parsed) ->
-            thrown(err, thrown, command.getCommand() instanceof OutputOptions.Has has && has.output().verbose()))
-            .setExecutionStrategy(parsed -> !isRoot(parsed.commandSpec().commandLine()) || parsed.hasSubcommand()
-            || parsed.isUsageHelpRequested() || parsed.isVersionHelpRequested()
-                ? Zone.within(ZoneOption.shown(parsed), () -> new CommandLine.RunLast().execute(parsed))
-                : usage(err, "a command is missing: " + String.join(", ", COMMANDS.keySet()) + " (--help tells more)"));
+            .setParameterExceptionHandler(handlers).setExecutionExceptionHandler(handlers).setExecutionStrategy(handlers);
+    }
+
+    /** No lambdas: Java leaves a class of picocli out of the launcher's archive if a lambda names it. */
+    private record Handlers(PrintWriter err) implements CommandLine.IExecutionStrategy, CommandLine.IParameterExceptionHandler,
+        CommandLine.IExecutionExceptionHandler {
+        @Override
+        public int execute(CommandLine.ParseResult parsed) {
+            if (isRoot(parsed.commandSpec().commandLine()) && !parsed.hasSubcommand() && !parsed.isUsageHelpRequested()
+                && !parsed.isVersionHelpRequested()) {
+                return usage(err, "a command is missing: " + String.join(", ", COMMANDS.keySet()) + " (--help tells more)");
+            }
+            return Zone.within(ZoneOption.shown(parsed), () -> new CommandLine.RunLast().execute(parsed));
+        }
+
+        @Override
+        public int handleParseException(CommandLine.ParameterException wrong, String[] given) {
+            return usage(err, message(wrong));
+        }
+
+        @Override
+        public int handleExecutionException(Exception thrown, CommandLine command, CommandLine.ParseResult parsed) {
+            return thrown(err, thrown, command.getCommand() instanceof OutputOptions.Has has && has.output().verbose());
+        }
     }
 
     private static boolean isRoot(CommandLine line) {

@@ -69,7 +69,11 @@ final class InputOptions {
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin
-    private ArchiveOptions archives;
+    private ArchiveOptions archives = new ArchiveOptions();
+
+    void use(List<Path> given) {
+        paths = given;
+    }
 
     /** The archives of a run and the folder that they are unpacked to. Close it when nothing is read any more. */
     Archives archives() {

@@ -28,7 +28,7 @@ final class OutputOptions {
 
     @Option(names = "--color", paramLabel = "WHEN", defaultValue = "auto",
         description = "${COMPLETION-CANDIDATES}; auto uses colours on a terminal, unless NO_COLOR is set")
-    private Colour colour;
+    private Colour colour = Colour.AUTO;
 
     @Option(names = ZoneOption.NAME, paramLabel = "ZONE", converter = ZoneOption.class,
         description = "read and show times in this zone, such as Europe/Berlin, +01:00 or local; only text shows it, other "

@@ -33,6 +33,16 @@ final class Grouping {
 
     /** @param cluster its index; -1 for the capture as a whole */
     private record Key(int cluster, Object rootCause) {
+        /** Written out because the generated method costs a short run some milliseconds. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key that && cluster == that.cluster && Objects.equals(rootCause, that.rootCause);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * cluster + Objects.hashCode(rootCause);
+        }
     }
 
     Grouping(AuditReport report) {

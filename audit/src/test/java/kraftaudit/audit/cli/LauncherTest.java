@@ -261,16 +261,17 @@ class LauncherTest {
         // what is in an archive may be a thousand times as long
         write(folder.resolve("small.zip"), "x");
         assertFalse(run(project, Map.of(), "./kraft-audit", "audit", folder + "/small.zip").out().contains(oneCompiler));
-        String fewMethods = "[-XX:Tier3InvocationThreshold=400]";
-        for (long kilobytes : new long[] {32_767, 32_768, 524_287, 524_288, 819_199, 819_200}) {
+        String littleInlining = "[-XX:C1MaxInlineSize=12]";
+        for (long kilobytes : new long[] {32_767, 32_768, 524_287, 524_288, 819_199, 819_200, 2_097_151, 2_097_152}) {
             Files.delete(tools.resolve("du"));
             script(tools.resolve("du"), "#!/bin/sh\nprintf '7\\tlogs\\n" + kilobytes + "\\ttotal\\n'\n");
             String out = run(project, Map.of(), "./kraft-audit", "audit", "--stopped", small.toString()).out();
-            assertEquals(kilobytes < 800 << 10, out.contains(oneCompiler), out);
+            assertEquals(kilobytes < 2 << 20, out.contains(oneCompiler), out);
+            assertEquals(kilobytes >= 32 << 10, out.contains("[-XX:+UseParallelGC]"), out);
             assertEquals(kilobytes >= 32 << 10 && kilobytes < 800 << 10, out.contains("[-Xmn32m]"), out);
             assertEquals(kilobytes < 512 << 10,
                 run(project, Map.of(), "./kraft-audit", "dump", small.toString()).out().contains(oneCompiler));
-            assertEquals(kilobytes < 32 << 10, out.contains(fewMethods), out);
+            assertEquals(kilobytes < 32 << 10, out.contains(littleInlining), out);
             // hashing needs the second compiler
             for (String hashes : new String[] {"--format=sarif", "--output=x", "-ox"}) {
                 assertFalse(run(project, Map.of(), "./kraft-audit", "audit", hashes, small.toString()).out()

@@ -1,5 +1,6 @@
 package kraftaudit.reader.text;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -19,7 +20,7 @@ final class Lines {
     private final InputStream in;
     /** Null for UTF-8, where decoding whole blocks is several times faster. */
     private final Reader wide;
-    private final byte[] bytes = new byte[BLOCK];
+    private final byte[] bytes;
     private int carried;
     private String block = "";
     private int position;
@@ -32,6 +33,8 @@ final class Lines {
         peeking.unread(head);
         Charset charset = charset(Arrays.copyOf(head, 4));
         in = peeking;
+        // Many small texts are read just to find out whether they are logs.
+        bytes = new byte[source instanceof ByteArrayInputStream small ? Math.min(BLOCK, small.available() + 8) : BLOCK];
         wide = charset.equals(StandardCharsets.UTF_8) ? null : new InputStreamReader(peeking, charset);
     }
 
@@ -129,7 +132,7 @@ final class Lines {
             block = count < 0 ? "" : new String(chars, 0, count);
             return count >= 0;
         }
-        int count = in.read(bytes, carried, BLOCK - carried);
+        int count = in.read(bytes, carried, bytes.length - carried);
         if (count < 0) {
             return false;
         }
