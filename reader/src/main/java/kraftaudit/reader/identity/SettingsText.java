@@ -38,6 +38,7 @@ record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
         settings.putAll(variables);
         // The @ stays, because Kafka refuses an address that has one.
         settings.replaceAll((key, value) -> USER_IN_URL.matcher(value).replaceAll("://@").trim());
+        settings.computeIfPresent("zookeeper.connect", (key, value) -> value.substring(Math.max(0, value.lastIndexOf('@'))));
         settings.replaceAll(RestOfLine::dropped);
         if (variables.keySet().stream().anyMatch(HarmlessKeys::contains)) {
             return new SettingsText(settings, ServerSettings.Form.VARIABLES);
