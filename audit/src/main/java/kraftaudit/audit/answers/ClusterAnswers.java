@@ -80,8 +80,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
 
     /** See {@link NextStart#under}. */
     ClusterAnswers under(List<PlanStep> plan, ClusterReport report) {
-        return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided,
-            voters, findings, overview.under(plan, report.analysis()));
+        return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262,
+            undecided, voters, findings, overview.under(plan, report.analysis()));
     }
 
     /** All answers, in the order of every output. */

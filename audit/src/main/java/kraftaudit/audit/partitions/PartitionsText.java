@@ -57,7 +57,7 @@ public final class PartitionsText {
     private void write(ChosenPartitions chosen, Triage triage, boolean details) {
         NextStart start = NextStart.of(analysis).under(triage.plan(), analysis.cluster());
         boolean held = start.nodes().stream().anyMatch(node -> node.result() == NextStart.Result.DO_NOT_START);
-        String calm = held ? "no trouble was found in their folders, but not every node may start." : "no trouble was found.";
+        String calm = held ? "no trouble was found, but not every node may start." : "no trouble was found.";
         Set<Entity> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.OFFLINE).stream()).filter(Episode::lasts)
             .flatMap(episode -> episode.partition().stream()).collect(Collectors.toSet());

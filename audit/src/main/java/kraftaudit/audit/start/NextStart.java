@@ -199,7 +199,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
     }
 
     private static boolean isHeld(NodeStart node, List<PlanStep> holds) {
-        return node.result().compareTo(Result.UNKNOWN) >= 0
+        return node.result() == Result.STARTS
             && holds.stream().anyMatch(step -> step.nodes().isEmpty() || step.nodes().contains(node.id()));
     }
 

@@ -52,7 +52,8 @@ public final class ClusterState {
     }
 
     private List<NamedEntity> sorted(Kind kind) {
-        return all(kind).stream().map(entity -> new Place(entity.nodeId(), entity.name(), entity)).sorted().map(Place::entity).toList();
+        return all(kind).stream().map(entity -> new Place(entity.nodeId(), entity.name(), entity)).sorted()
+            .map(Place::entity).toList();
     }
 
     /** What mostly decides the {@link #order}, at hand: in a large cluster, reading it from the entity takes most of the time. */
