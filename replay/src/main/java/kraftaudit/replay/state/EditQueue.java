@@ -54,8 +54,15 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
 
     @Override
     public void edit(PartitionEdit edit, Source source) {
-        Source kept = source.copy();
-        add(receiver -> receiver.edit(edit, kept));
+        add(new OfPartition(edit, source.copy()));
+    }
+
+    /** Not a lambda, which takes several times as long to create without the second compiler. A checkpoint has many. */
+    private record OfPartition(PartitionEdit edit, Source source) implements Consumer<Edit.Sink> {
+        @Override
+        public void accept(Edit.Sink receiver) {
+            receiver.edit(edit, source);
+        }
     }
 
     @Override

@@ -65,7 +65,8 @@ final class PartitionIndex {
         hashes = new int[partitions.length];
         for (int place = 0; place < old.length; place++) {
             if (oldHashes[place] != 0) {
-                putAgain(old[place], oldHashes[place]);
+                // An assignment would read the partition from memory, to check its class.
+                System.arraycopy(old, place, partitions, claim(oldHashes[place]), 1);
             }
         }
     }
@@ -82,7 +83,7 @@ final class PartitionIndex {
             PartitionEntity moved = partitions[place];
             int hash = hashes[place];
             free(place);
-            putAgain(moved, hash);
+            partitions[claim(hash)] = moved;
         }
     }
 
@@ -91,10 +92,11 @@ final class PartitionIndex {
         hashes[place] = 0;
     }
 
-    private void putAgain(PartitionEntity partition, int hash) {
+    /** Takes the first free place for a hash. */
+    private int claim(int hash) {
         int place = candidate(hash & partitions.length - 1, 0);
-        partitions[place] = partition;
         hashes[place] = hash;
+        return place;
     }
 
     /** Where the partition is, or else the free place that it would get. */
