@@ -268,7 +268,7 @@ class LauncherTest {
             String out = run(project, Map.of(), "./kraft-audit", "audit", "--stopped", small.toString()).out();
             assertEquals(kilobytes < 2 << 20, out.contains(oneCompiler), out);
             assertEquals(kilobytes >= 32 << 10, out.contains("[-XX:+UseParallelGC]"), out);
-            assertEquals(kilobytes >= 32 << 10 && kilobytes < 800 << 10, out.contains("[-Xmn32m]"), out);
+            assertEquals(kilobytes >= 32 << 10, out.contains("[-Xmn32m]"), out);
             assertEquals(kilobytes < 512 << 10,
                 run(project, Map.of(), "./kraft-audit", "dump", small.toString()).out().contains(oneCompiler));
             assertEquals(kilobytes < 32 << 10, out.contains(littleInlining), out);
