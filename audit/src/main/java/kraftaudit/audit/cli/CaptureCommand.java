@@ -109,7 +109,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /**
      * Runs a command whose fields begin with their defaults. Fast path only: picocli has the same effect, but reading the options
-     * from their annotations takes a seventh of a short run.
+     * from their annotations takes up to a tenth of a short run.
      */
     final int withoutOptions(List<Path> paths, PrintWriter stdout, PrintWriter stderr) throws Exception {
         input.use(paths);
