@@ -79,7 +79,10 @@ public abstract sealed class Entity permits NamedEntity, PartitionEntity {
         return -1;
     }
 
-    /** The values of a partition. For other kinds, a state that does not exist. */
+    /**
+     * The values of a partition, to be compared with {@code equals}: each call can give a new object. For other kinds, a state
+     * that does not exist.
+     */
     public PartitionState partitionState() {
         return PartitionState.ABSENT;
     }
