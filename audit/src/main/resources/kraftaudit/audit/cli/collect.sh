@@ -318,8 +318,6 @@ setting() {
     value=${value#"${value%%[!$blank]*}"}
     value=${value#[=:]}
     start=${1%"$value"} kept= mark=
-    # These addresses have no scheme, so a user and a password would stand at their start.
-    case $key=$value in zookeeper.connect=*@*) value=@${value##*@} ;; esac
     case $value in
         '#'*) value= mark=' # (more)' ;;
         *[$blank]'#'*) value=${value%%[$blank]'#'*} mark=' # (more)' ;;
@@ -338,6 +336,8 @@ setting() {
             break
         fi
     done
+    # These addresses have no scheme, so a user and a password would stand at their start.
+    case $key=$value in zookeeper.connect=*@*) value=@${value##*@} ;; esac
     printf '%s\n' "$start$kept$value$mark"
 }
 

@@ -147,7 +147,8 @@ class SettingsFormsTest {
         "num.io.threads=2 password=CANARY", "broker.rack=a;ssl.key.password=CANARY", "num.partitions=1ssl.key.password=CANARY",
         "metric.reporters=a.B \\\n password=\"CANARY\";", "log.retention.hours 1 confluent.license = CANARY",
         "super.users=User:CN=a,OU=b password=CANARY", "super.users=User:CN=a,password=x;User:CANARY", "broker.rack=a CANARY==",
-        "log.segment.bytes=1048576 # the password is CANARY", "zookeeper.connect=a:CANARY@zk1:2181,a:CAN@CANARY@zk2:2181"})
+        "log.segment.bytes=1048576 # the password is CANARY", "zookeeper.connect=a:CANARY@zk1:2181,a:CAN@CANARY@zk2:2181",
+        "zookeeper.connect=zk:2181 password=a@CANARY", "zookeeper.connect=zk:2181 # the password is a@CANARY"})
     void aPasswordInAHarmlessValueIsDropped(String lines) throws Exception {
         append(lines);
         try (KraftAudit read = KraftAudit.read(capture)) {

@@ -38,8 +38,9 @@ record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
         settings.putAll(variables);
         // The @ stays, because Kafka refuses an address that has one.
         settings.replaceAll((key, value) -> USER_IN_URL.matcher(value).replaceAll("://@").trim());
-        settings.computeIfPresent("zookeeper.connect", (key, value) -> value.substring(Math.max(0, value.lastIndexOf('@'))));
         settings.replaceAll(RestOfLine::dropped);
+        // Only now: an @ in the rest of the line can be a part of a password.
+        settings.computeIfPresent("zookeeper.connect", (key, value) -> value.substring(Math.max(0, value.lastIndexOf('@'))));
         if (variables.keySet().stream().anyMatch(HarmlessKeys::contains)) {
             return new SettingsText(settings, ServerSettings.Form.VARIABLES);
         }
