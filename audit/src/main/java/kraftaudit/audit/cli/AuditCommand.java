@@ -201,7 +201,7 @@ final class AuditCommand extends CaptureCommand {
         if (each && format == Format.SARIF) {
             throw new WrongUsage("--each: SARIF describes a single capture; --output writes one for each");
         }
-        if ((withState || withChanges || withAccess) && folder.isEmpty()) {
+        if (!tables().isEmpty() && folder.isEmpty()) {
             String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
             throw new WrongUsage("--with-" + table + " goes with --output; `kraft-audit " + table + "` prints it");
         }

@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ final class EqualBytes {
     static void check(ClusterInput input, Verdict verdict) {
         List<CopyHistory> copies = input.cluster().copies();
         int[] kinds = kinds(copies);
-        boolean agree = BatchComparison.allAgree(copies);
+        // Copies of one kind need not be read again.
+        boolean agree = Arrays.stream(kinds).allMatch(kind -> kind == 0) || BatchComparison.allAgree(copies);
         Map<Long, Relation> known = new HashMap<>();
         for (int i = 0; i < copies.size(); i++) {
             for (int j = i + 1; j < copies.size(); j++) {

@@ -10,13 +10,10 @@ package kraftaudit.replay.state;
  * @param others  the fields without a slot that the record sets; null if there are none
  */
 record PartitionEdit(PartitionKey key, boolean creates, int touched, PartitionState given, Patch others) {
-    boolean sets(int slot) {
-        return (touched & 1 << slot) != 0;
-    }
-
     /** The partition after the record. A change raises the epochs, which it does not hold. */
     PartitionState on(PartitionState before) {
-        PartitionState after = creates ? given : before.with(touched, given, sets(PartitionState.LEADER) ? 1 : 0, 1);
+        int elections = (touched & 1 << PartitionState.LEADER) == 0 ? 0 : 1;
+        PartitionState after = creates ? given : before.with(touched, given, elections, 1);
         return others == null ? after : after.withOthers(others.on(after.others()).after());
     }
 

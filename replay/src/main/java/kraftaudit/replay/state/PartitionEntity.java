@@ -25,7 +25,7 @@ final class PartitionEntity extends Entity {
     private RareValues rare;
     private boolean deleted;
     /** The same values by name, built when a report asks for them. */
-    private Values named;
+    private Values byName;
 
     /** The record that set all values that no later one has changed. */
     private final Origin first;
@@ -112,10 +112,10 @@ final class PartitionEntity extends Entity {
 
     @Override
     Values values() {
-        Values built = named;
+        Values built = byName;
         if (built == null) {
             built = partitionState().values();
-            named = built;
+            byName = built;
         }
         return built;
     }
@@ -128,12 +128,16 @@ final class PartitionEntity extends Entity {
     /** Also for a value that was removed. */
     Origin originOfSlot(int slot) {
         if ((lastSlots & 1 << slot) != 0) {
-            return new Origin(lastOffset, lastEpoch, lastTime, false);
+            return last();
         }
         if ((earlierSlots & 1 << slot) != 0) {
             return earlier();
         }
         return later == null || later[slot] == null ? first : later[slot];
+    }
+
+    private Origin last() {
+        return new Origin(lastOffset, lastEpoch, lastTime, false);
     }
 
     private Origin earlier() {
@@ -145,7 +149,7 @@ final class PartitionEntity extends Entity {
         PartitionEntity copy = new PartitionEntity(topic.frozen(), number, partitionState(), first);
         copy.later = later == null ? null : later.clone();
         copy.setBy(earlierSlots, earlier());
-        copy.setBy(lastSlots, new Origin(lastOffset, lastEpoch, lastTime, false));
+        copy.setBy(lastSlots, last());
         return copy;
     }
 
@@ -158,10 +162,10 @@ final class PartitionEntity extends Entity {
         replicas = state.replicas;
         deleted = !state.exists();
         // Writing a reference makes work for the garbage collector, even if it is the same one.
-        if (directories != state.directories || rare != state.rare || named != null) {
+        if (directories != state.directories || rare != state.rare || byName != null) {
             directories = state.directories;
             rare = state.rare;
-            named = null;
+            byName = null;
         }
     }
 

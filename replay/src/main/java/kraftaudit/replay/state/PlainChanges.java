@@ -83,11 +83,11 @@ final class PlainChanges {
 
     /** See {@link PartitionEdit#on}. The ISR before it must not be {@link Packed#TOO_LARGE}. */
     PartitionState on(int index, PartitionState before) {
-        long isr = isr(index);
-        long leader = leader(index);
-        boolean elects = leader != Packed.NONE;
-        return new PartitionState(isr == Packed.NONE ? before.isr : isr, elects ? leader : before.leader,
-            Packed.plus(before.leaderEpoch, elects ? 1 : 0), Packed.plus(before.partitionEpoch, 1), before.replicas,
+        boolean elects = leader(index) != Packed.NONE;
+        long isr = isr(index) == Packed.NONE ? before.isr : isr(index);
+        long leader = elects ? leader(index) : before.leader;
+        long leaderEpoch = elects ? Packed.plus(before.leaderEpoch, 1) : before.leaderEpoch;
+        return new PartitionState(isr, leader, leaderEpoch, Packed.plus(before.partitionEpoch, 1), before.replicas,
             before.directories, before.rare);
     }
 }
