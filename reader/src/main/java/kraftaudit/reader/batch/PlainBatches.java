@@ -69,7 +69,7 @@ final class PlainBatches {
             long timestamp = head.getLong(27);
             if (head.getLong(0) != next || head.getInt(12) != epoch || (head.getLong(19) & NO_CHECKSUM) != count - 1
                     || timestamp != head.getLong(35) || head.getLong(43) != -1 || head.getLong(51) >>> 16 != NO_PRODUCER_SEQUENCE
-                    || timestamp < last || timestamp >= FileScan.YEAR_2200) {
+                    || timestamp < last || timestamp >= FileScan.YEAR_2200 || count > PlainRecords.MOST) {
                 break;
             }
             crc.reset();

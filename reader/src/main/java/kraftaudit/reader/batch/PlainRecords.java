@@ -19,11 +19,12 @@ final class PlainRecords {
     /** Length of a record with a value of 4 bytes and neither key nor headers, such as a NoOp. */
     static final int SMALLEST = 11;
 
+    /** A longer batch is not plain: its offset deltas take more than one byte. */
+    static final int MOST = 64;
+
     /** Keys and versions below these are in the table. Others are never plain. */
     private static final int KEYS = 128;
     private static final int VERSIONS = 16;
-    /** Offset deltas below this take one byte. */
-    private static final int ONE_BYTE_DELTAS = 64;
 
     /**
      * The bits that differ between even one-byte lengths in zigzag encoding: in bytes 1 and 6 of what {@link #shortOnes}
@@ -71,14 +72,15 @@ final class PlainRecords {
         }
     }
 
-    /** Counts one usual record of a batch that is not plain as a whole. Returns false if its type is not skipped. */
-    boolean count(int key, int version) {
-        boolean skipped = key >= 0 && key < KEYS && version >= 0 && version < VERSIONS && skipLengths[key * VERSIONS
-            + version] == EventDecoder.ANY_LENGTH;
-        if (skipped) {
-            counts[key]++;
-        }
-        return skipped;
+    /** Whether usual records of this type are only counted. */
+    boolean skips(int key, int version) {
+        return key >= 0 && key < KEYS && version >= 0 && version < VERSIONS
+            && skipLengths[key * VERSIONS + version] == EventDecoder.ANY_LENGTH;
+    }
+
+    /** Counts records of a batch that is not plain as a whole. See {@link #skips}. */
+    void count(int key, int records) {
+        counts[key] += records;
     }
 
     /** Counts {@code more} records that equal the last one taken. */
@@ -89,10 +91,10 @@ final class PlainRecords {
     /**
      * Takes the records of a data batch if all of them are plain.
      *
+     * @param count at most {@link #MOST}
      * @return false if a record is not plain, or the records do not fill {@code [from, end)}; then nothing is counted
      */
     boolean take(int from, int end, int count) {
-        int last = Math.min(count, ONE_BYTE_DELTAS);
         int at = from;
         int index = 0;
         while (index < count) {
@@ -103,9 +105,9 @@ final class PlainRecords {
             int key = keyOfOne;
             counts[key]++;
             index++;
-            if (index < last && anyLength) {
-                long run = bytes.get(at) >= 0 ? shortOnes(bytes, at, next, end, index, last)
-                        : longOnes(bytes, at, next, end, index, last, bytes.get(at + 6) < 0);
+            if (index < count && anyLength) {
+                long run = bytes.get(at) >= 0 ? shortOnes(bytes, at, next, end, index, count)
+                        : longOnes(bytes, at, next, end, index, count, bytes.get(at + 6) < 0);
                 int reached = (int) (run >>> 32);
                 counts[key] += reached - index;
                 index = reached;
@@ -200,9 +202,7 @@ final class PlainRecords {
             }
             int recordEnd = at + (raw >>> 1);
             // attributes, timestampDelta, offsetDelta, key length, value length, frame version, api key
-            int next = at + 2;
-            next += bytes.get(next) < 0 ? 2 : 1;
-            next++;
+            int next = at + 4;
             next += bytes.get(next) < 0 ? 2 : 1;
             counts[bytes.get(next + 1)]--;
             at = recordEnd;
@@ -226,18 +226,10 @@ final class PlainRecords {
             return -1;
         }
         // attributes 0, timestamp delta 0, offset delta as zigzag varint, key length -1
-        if (index < ONE_BYTE_DELTAS) {
-            if (bytes.getInt(next) != (index << 9 | 1)) {
-                return -1;
-            }
-            next += 4;
-        } else {
-            int low = index << 1 & 0x7f | 0x80;
-            if (index >= 8192 || bytes.getInt(next) != (low << 8 | index >>> 6) || bytes.get(next + 4) != 1) {
-                return -1;
-            }
-            next += 5;
+        if (bytes.getInt(next) != (index << 9 | 1)) {
+            return -1;
         }
+        next += 4;
         int valueLength = bytes.get(next++);
         if (valueLength < 0) {
             int high = bytes.get(next++);

@@ -7,11 +7,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import kraftaudit.written.Batches;
-import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.BigLogs;
+import kraftaudit.written.BigLogs.Shape;
 import kraftaudit.written.Damaging;
 import kraftaudit.written.DataValues;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,28 @@ class FastPathsTest {
         Scan scan = Scans.segment(log);
         assertEquals(List.of(), Scans.damages(scan));
         assertEquals(2 + 2 * count, scan.recordCounts().values().stream().mapToLong(c -> c).sum());
+    }
+
+    /** A new metadata.version makes every type count as not yet seen, also in the middle of a batch. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 70, 199})
+    void longBatchesWithOneOtherRecord(int place) {
+        byte[] topic = DataValues.topic("orders", new org.apache.kafka.common.Uuid(1, 1));
+        Random random = new Random(place);
+        for (byte[] other : List.of(DataValues.fenceBroker(1, 5), DataValues.metadataVersion(21))) {
+            byte[][] values = new byte[200][];
+            Arrays.fill(values, topic);
+            values[place] = other;
+            byte[] first = Batches.data(0, 1, TIME, DataValues.metadataVersion(20), topic);
+            byte[] log = Batches.join(first, Batches.data(2, 1, TIME, values), Batches.data(202, 1, TIME, topic));
+            assertSame(log, "sound");
+            assertEquals(201, Scans.segment(log).recordCounts().get(2));
+            for (int i = 0; i < 300; i++) {
+                int position = first.length + 61 + random.nextInt(200 * topic.length);
+                assertSame(Damaging.checksummed(Damaging.flip(log, position, 1 << random.nextInt(8)), first.length),
+                    "byte " + position);
+            }
+        }
     }
 
     @Test
