@@ -207,17 +207,34 @@ public final class UpgradeChecks {
         return isChecked && value.trim().matches("\\+?[0-9]{1,9}") && Integer.parseInt(value.trim()) < Release.LEAST_SEGMENT;
     }
 
+    private boolean isTooSmall(Entity config, int index) {
+        return config.value(index) instanceof Value.Text text && isTooSmall(config.attribute(index), text.text());
+    }
+
+    private boolean isDropped(Entity config, int index) {
+        return config.value(index).isGiven() && release.drops(config.attribute(index));
+    }
+
+    private boolean hasUnsupported(Entity config) {
+        for (int i = 0; i < config.size(); i++) {
+            if (isTooSmall(config, i) || isDropped(config, i)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void settings() {
         List<Entity> small = new ArrayList<>();
         List<String> refused = new ArrayList<>();
         Map<String, List<String>> dropped = new TreeMap<>();
-        end.entities(Kind.CONFIG).forEach(config -> {
+        end.entities(Kind.CONFIG, this::hasUnsupported).forEach(config -> {
             for (int i = 0; i < config.size(); i++) {
-                boolean bad = config.value(i) instanceof Value.Text text && isTooSmall(config.attribute(i), text.text());
+                boolean bad = isTooSmall(config, i);
                 if (bad && config.resource().orElseThrow().isTopic()) {
                     end.topic(config.resource().get().name()).ifPresent(small::add);
                     refused.add(config.attribute(i) + "=" + config.value(i) + " of " + config.name());
-                } else if (bad || config.value(i).isGiven() && release.drops(config.attribute(i))) {
+                } else if (bad || isDropped(config, i)) {
                     dropped.computeIfAbsent(config.attribute(i), key -> new ArrayList<>()).add(config.name());
                 }
             }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ public final class AclHistory implements Observer {
     private final Map<DirectoryId, Life> living = new HashMap<>();
     private final Set<DirectoryId> unknown = new HashSet<>();
     /** For each name, the first stage with such a topic and the first after the last one. */
-    private final Map<String, int[]> topics = new TreeMap<>();
+    private final Map<String, int[]> topics = new HashMap<>();
     private final List<AclChange> changes = new ArrayList<>();
     private NetworkSupport networks = NetworkSupport.UNKNOWN;
     private boolean anyNetwork;
@@ -110,7 +109,7 @@ public final class AclHistory implements Observer {
         gone.forEach(this::remove);
         networks = anyNetwork ? NetworkSupport.of(state) : NetworkSupport.UNKNOWN;
         topics.values().forEach(life -> life[1] = Math.min(life[1], stages.size()));
-        state.entities(Kind.TOPIC).forEach(topic -> topic(topic, Integer.MAX_VALUE));
+        state.unsortedTopics().forEach(topic -> topic(topic, Integer.MAX_VALUE));
         begin(at.offset() + 1, at, false);
     }
 
@@ -161,7 +160,7 @@ public final class AclHistory implements Observer {
         return lives;
     }
 
-    /** The names of the topics that existed between two stages, both included. */
+    /** The names of the topics that existed between two stages, both included, in no order. */
     Stream<String> topics(int first, int last) {
         return topics.entrySet().stream().filter(topic -> topic.getValue()[0] <= last && topic.getValue()[1] > first)
             .map(Map.Entry::getKey);
@@ -169,7 +168,7 @@ public final class AclHistory implements Observer {
 
     /** The names of all topics that ever existed. */
     public Set<String> topics() {
-        return Collections.unmodifiableSet(topics.keySet());
+        return Collections.unmodifiableSet(new TreeSet<>(topics.keySet()));
     }
 
     /** Every ACL that was added or removed, in the order of the log. Of a gap, only the net difference is known. */

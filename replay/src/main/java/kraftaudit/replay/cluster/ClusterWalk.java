@@ -19,6 +19,7 @@ import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
+import kraftaudit.replay.state.PartitionChanges;
 import kraftaudit.replay.state.StateFold;
 import kraftaudit.replay.state.Unreplayable;
 
@@ -29,7 +30,7 @@ public final class ClusterWalk {
     private final List<Observer> observers;
     private final CheckpointCheck check;
     private final List<Change> changes = new ArrayList<>();
-    private final List<PartitionChange> partitions = new ArrayList<>();
+    private final PartitionChanges partitions = new PartitionChanges();
     private final List<Change> acrossGap = new ArrayList<>();
     private final List<Coverage.Hole> holes = new ArrayList<>();
     private Origin first;
@@ -147,16 +148,28 @@ public final class ClusterWalk {
         @Override
         public void partitionChanged(PartitionChange change) {
             partitions.add(change);
-            reached(change.at());
+        }
+
+        @Override
+        public Optional<PartitionChanges> routineChangesGoTo() {
+            return Optional.of(partitions);
         }
 
         private void reached(Origin at) {
-            first = first == null ? at : first;
-            last = at;
+            if (first == null || at.offset() >= last.offset()) {
+                last = at;
+            }
+            if (first == null || at.offset() < first.offset()) {
+                first = at;
+            }
         }
 
         @Override
         public void decided() {
+            if (!partitions.isEmpty()) {
+                reached(partitions.get(0).at());
+                reached(partitions.get(partitions.size() - 1).at());
+            }
             if (first == null) {
                 return;
             }

@@ -39,7 +39,7 @@ final class EarlyHealth {
 
     void restored(Origin at, ClusterState state) {
         close();
-        state.entities(Kind.TOPIC).filter(Entity::isIncomplete).forEach(incomplete::add);
+        state.entities(Kind.TOPIC, Entity::isIncomplete).forEach(incomplete::add);
         from = at.offset() + 1;
     }
 

@@ -14,13 +14,13 @@ import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
+import kraftaudit.replay.state.PartitionChanges;
 import kraftaudit.replay.state.PartitionState;
+import kraftaudit.replay.state.RoutineChange;
 import kraftaudit.replay.state.Value;
 
 /** Follows a walk and finds the {@link Health} of brokers and partitions. */
 public final class HealthObserver implements Observer {
-    private static final int AT_ONCE = 64;
-
     private final List<Episode> episodes = new ArrayList<>();
     private final List<Health.Count> counts = new ArrayList<>();
     private final BrokerHealth brokers = new BrokerHealth(episodes::add);
@@ -28,8 +28,6 @@ public final class HealthObserver implements Observer {
     private final EarlyHealth early;
     private final PartitionHealth partitions;
     private boolean hasPartitions;
-    /** Depends on all that is read ahead, so that the compiler keeps those reads. */
-    private int fetched;
 
     /** @param minIsrOfFile {@code min.insync.replicas} in the server.properties of a broker, where the capture has it */
     public HealthObserver(IntFunction<OptionalInt> minIsrOfFile) {
@@ -48,9 +46,8 @@ public final class HealthObserver implements Observer {
         brokers.decided(decision, state);
         List<Change> settings = settings(decision, state);
         List<PartitionChange> changes = decision.partitions();
-        for (int from = 0; from < changes.size(); from += AT_ONCE) {
-            changed(state, changes, from, Math.min(changes.size(), from + AT_ONCE));
-        }
+        hasPartitions |= !changes.isEmpty();
+        changed(state, changes);
         for (Change setting : settings) {
             Cause cause = new Cause(Cause.Type.MIN_ISR_CHANGED, -1, setting.at());
             ConfigResource resource = setting.entity().resource().orElseThrow();
@@ -67,23 +64,19 @@ public final class HealthObserver implements Observer {
         count(changes.isEmpty() ? decision.first() : changes.get(0).at());
     }
 
-    /** The partitions of a large decision have left the processor's cache. It can wait for many of them at once. */
-    private void changed(ClusterState state, List<PartitionChange> changes, int from, int to) {
-        int read = 0;
-        for (int i = from; i < to; i++) {
-            read += changes.get(i).partition().hashCode();
-        }
-        for (int i = from; i < to; i++) {
-            read += minIsr.fetch(changes.get(i).partition());
-        }
-        fetched += read;
-        for (int i = from; i < to; i++) {
-            changed(state, changes.get(i));
+    private void changed(ClusterState state, List<PartitionChange> changes) {
+        PartitionChanges atHand = changes instanceof PartitionChanges some && partitions.takesRoutine(state) ? some : null;
+        for (int i = 0; i < changes.size(); i++) {
+            RoutineChange routine = atHand == null ? null : atHand.routine(i);
+            if (routine != null) {
+                partitions.changed(state, routine);
+            } else {
+                changed(state, changes.get(i));
+            }
         }
     }
 
     private void changed(ClusterState state, PartitionChange change) {
-        hasPartitions = true;
         PartitionState before = change.before();
         if (before.exists() && (before.isrCount() < 0 || before.leader() == PartitionState.NOT_KNOWN
             || before.replicaCount() < 0)) {

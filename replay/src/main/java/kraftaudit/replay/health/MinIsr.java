@@ -46,7 +46,8 @@ final class MinIsr {
 
     /** Whether the leader wants more replicas in sync than the partition has. */
     boolean exceedsReplicas(ClusterState state, Entity entity, PartitionState partition, Origin at) {
-        if (partition.replicaCount() <= 0 || uncappedUntil.getOrDefault(partition.leader(), -1L) <= at.offset()) {
+        if (!mayBeUncapped() || partition.replicaCount() <= 0
+            || uncappedUntil.getOrDefault(partition.leader(), -1L) <= at.offset()) {
             return false;
         }
         // An assumed value of 1 changes no answer here.
@@ -83,20 +84,27 @@ final class MinIsr {
 
     /** The setting, not capped; or {@link #UNKNOWN}. */
     int of(ClusterState state, Entity entity, PartitionState partition) {
+        if (partition.leader() >= 0) {
+            return of(state, entity, partition.leader());
+        }
         int own = ofTopic(state, entity);
         if (own != NOT_SET) {
             return own;
         }
-        if (partition.leader() >= 0) {
-            return ofLeader(state, partition.leader());
-        }
         // One of the ISR leads.
         int common = UNKNOWN;
-        for (int i = 0; i < partition.isrCount(); i++) {
-            int one = ofLeader(state, partition.isr().get(i));
+        Value.Ids isr = partition.isr();
+        for (int i = 0; i < isr.count(); i++) {
+            int one = ofLeader(state, isr.get(i));
             common = i == 0 || one == common ? one : UNKNOWN;
         }
         return common;
+    }
+
+    /** The same for a known leader. */
+    int of(ClusterState state, Entity entity, int leader) {
+        int own = ofTopic(state, entity);
+        return own != NOT_SET ? own : ofLeader(state, leader);
     }
 
     /** The highest setting that any replica would apply as the leader; or {@link #UNKNOWN}. */
@@ -108,12 +116,6 @@ final class MinIsr {
             highest = one == UNKNOWN || i > 0 && highest == UNKNOWN ? UNKNOWN : Math.max(highest, one);
         }
         return own == NOT_SET ? highest : own;
-    }
-
-    /** Reads from memory what it knows of a partition's topic, and returns any number that depends on that. */
-    int fetch(Entity partition) {
-        int serial = partition.serial();
-        return serial < ofTopics.length ? ofTopics[serial] : 0;
     }
 
     private int ofTopic(ClusterState state, Entity partition) {

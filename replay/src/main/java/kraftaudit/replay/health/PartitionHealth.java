@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
@@ -15,6 +16,7 @@ import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionChange;
 import kraftaudit.replay.state.PartitionState;
+import kraftaudit.replay.state.RoutineChange;
 import kraftaudit.replay.state.Value;
 
 /** The one calculation of which partitions are offline, below min ISR, out of sync or being moved. */
@@ -60,6 +62,34 @@ final class PartitionHealth {
         }
     }
 
+    /** Whether a {@link RoutineChange} tells all that matters about it. */
+    boolean takesRoutine(ClusterState state) {
+        return state.doubtedBelow() == 0 && !minIsr.mayBeUncapped();
+    }
+
+    /** Like a whole change, which it only builds if an episode can begin or end. */
+    void changed(ClusterState state, RoutineChange change) {
+        if (!change.isLatest()) {
+            return;
+        }
+        boolean lacking = change.isrCount() != change.replicaCount();
+        Track track = track(change.partition(), !lacking);
+        if (track == null) {
+            return;
+        }
+        if (track.outage != null || track.move != null || lacking && !hasEnough(state, change)) {
+            PartitionChange whole = change.whole();
+            update(track, state, change.partition(), whole.after(), whole, null);
+        } else if (lacking && track.lacking == null) {
+            track.lacking = change.at();
+        }
+    }
+
+    private boolean hasEnough(ClusterState state, RoutineChange change) {
+        int least = minIsr.of(state, change.partition(), change.leader());
+        return least != MinIsr.UNKNOWN && change.isrCount() >= least;
+    }
+
     private void unclean(PartitionChange change) {
         Track track = tracks.get(change.partition());
         Cause election = new Cause(Cause.Type.UNCLEAN_ELECTION, change.after().leader(), change.at());
@@ -82,12 +112,14 @@ final class PartitionHealth {
     void restored(ClusterState state, Cause cause) {
         Map<Entity, Track> before = new HashMap<>(tracks);
         tracks.clear();
-        state.entities(Kind.PARTITION).forEach(partition -> {
+        Predicate<Entity> tracked = partition -> before.containsKey(partition) || minIsr.mayBeUncapped()
+            || !isComplete(state.certain(partition));
+        for (Entity partition : state.entities(Kind.PARTITION, tracked).toList()) {
             if (before.containsKey(partition)) {
                 tracks.put(partition, before.remove(partition));
             }
             look(state, partition, cause);
-        });
+        }
         before.values().forEach(track -> close(track, new Cause(Cause.Type.GAP, -1, cause.at())));
     }
 
@@ -97,16 +129,24 @@ final class PartitionHealth {
 
     /** Takes either the change of this partition, or another cause. */
     private void look(ClusterState state, Entity partition, PartitionState now, PartitionChange change, Cause other) {
-        int inSync = now.isrCount();
-        boolean leaderless = now.leader() == PartitionState.NO_LEADER;
-        boolean lacking = inSync >= 0 && inSync != now.replicaCount();
         Origin at = change != null ? change.at() : other.at();
-        boolean tooFew = minIsr.mayBeUncapped() && minIsr.exceedsReplicas(state, partition, now, at);
-        boolean well = !leaderless && !lacking && !tooFew && !now.isMoving();
-        Track track = well ? tracks.remove(partition) : tracks.computeIfAbsent(partition, any -> new Track());
-        if (track == null) {
-            return;
+        Track track = track(partition, isComplete(now) && !minIsr.exceedsReplicas(state, partition, now, at));
+        if (track != null) {
+            update(track, state, partition, now, change, other);
         }
+    }
+
+    /** A partition that is well loses its track. Null if it had none. */
+    private Track track(Entity partition, boolean well) {
+        return well ? tracks.remove(partition) : tracks.computeIfAbsent(partition, any -> new Track());
+    }
+
+    private void update(Track track, ClusterState state, Entity partition, PartitionState now, PartitionChange change,
+        Cause other) {
+        boolean leaderless = now.leader() == PartitionState.NO_LEADER;
+        boolean lacking = lacksReplica(now);
+        Origin at = change != null ? change.at() : other.at();
+        boolean tooFew = minIsr.exceedsReplicas(state, partition, now, at);
         track.lacking = !lacking ? null : track.lacking != null ? track.lacking : at;
         int least = (lacking || tooFew) && !leaderless ? minIsr.of(state, partition, now) : MinIsr.UNKNOWN;
         Episode.Type type = leaderless ? Episode.Type.OFFLINE
@@ -117,6 +157,15 @@ final class PartitionHealth {
         if (now.isMoving() != (track.move != null)) {
             move(track, partition, change, at);
         }
+    }
+
+    private static boolean isComplete(PartitionState partition) {
+        return partition.leader() != PartitionState.NO_LEADER && !lacksReplica(partition) && !partition.isMoving();
+    }
+
+    private static boolean lacksReplica(PartitionState partition) {
+        int inSync = partition.isrCount();
+        return inSync >= 0 && inSync != partition.replicaCount();
     }
 
     private boolean isBelow(Track track, Entity partition, PartitionState now, int least, Origin at) {

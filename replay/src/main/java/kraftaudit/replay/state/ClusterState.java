@@ -1,11 +1,13 @@
 package kraftaudit.replay.state;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.DirectoryId;
 
@@ -40,19 +42,33 @@ public final class ClusterState {
         if (kind == Kind.PARTITION) {
             return topics().stream().flatMap(topic -> topic.partitions().all().stream());
         }
-        return (kind == Kind.TOPIC ? topics() : sorted(kind)).stream().map(Entity.class::cast);
+        return (kind == Kind.TOPIC ? topics() : sorted(all(kind))).stream().map(Entity.class::cast);
+    }
+
+    /** The wanted entities of a kind in the order of reports. If they are few, this saves sorting all the others. */
+    public Stream<Entity> entities(Kind kind, Predicate<Entity> wanted) {
+        if (kind != Kind.PARTITION) {
+            return sorted(all(kind).stream().filter(wanted).toList()).stream().map(Entity.class::cast);
+        }
+        List<NamedEntity> some = all(Kind.TOPIC).stream().filter(topic -> topic.partitions().anyMatch(wanted)).toList();
+        return sorted(some).stream().<Entity>flatMap(topic -> topic.partitions().all().stream()).filter(wanted);
+    }
+
+    /** All topics, in no particular order. */
+    public Collection<Entity> unsortedTopics() {
+        return Collections.unmodifiableCollection(all(Kind.TOPIC));
     }
 
     /** Kept, since reports need it several times. */
     List<NamedEntity> topics() {
         if (topics.isEmpty()) {
-            topics = sorted(Kind.TOPIC);
+            topics = sorted(all(Kind.TOPIC));
         }
         return topics;
     }
 
-    private List<NamedEntity> sorted(Kind kind) {
-        return all(kind).stream().map(entity -> new Place(entity.nodeId(), entity.name(), entity)).sorted()
+    private static List<NamedEntity> sorted(Collection<NamedEntity> entities) {
+        return entities.stream().map(entity -> new Place(entity.nodeId(), entity.name(), entity)).sorted()
             .map(Place::entity).toList();
     }
 
@@ -182,9 +198,14 @@ public final class ClusterState {
         return index.get(changes, change);
     }
 
+    /** See {@link Edit.Sink#guess}. */
+    void guess(PlainChanges changes) {
+        index.guess(changes);
+    }
+
     /** See {@link Edit.Sink#expect}. */
-    void expect(int[] hashes, int from, int to) {
-        index.expect(hashes, from, to);
+    void expect(PlainChanges changes, int from, int to) {
+        index.expect(changes, from, to);
     }
 
     /** Growing step by step would take twice the memory. */

@@ -1,11 +1,12 @@
 package kraftaudit.replay.state;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import kraftaudit.reader.batch.Batches;
+import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.record.DecodedRecord;
 import kraftaudit.reader.record.Decoder;
 import kraftaudit.reader.record.Schemas;
@@ -29,8 +30,6 @@ final class EditReader {
     private KnownRecords known;
     /** By the numbers of the known records; null for partitions. */
     private Edit[] edits;
-    /** Of the checkpoint before, if that agreed; otherwise null. */
-    private Agreement agreement;
     private boolean thorough;
 
     /** @param checkpointLength of the newest checkpoint, in bytes */
@@ -39,7 +38,7 @@ final class EditReader {
         this.types = types;
         this.readsPartitions = types.of(Partitions.CHANGE).effect() == RecordTypes.Effect.PARTITION;
         this.decoder = new Decoder(schemas, false);
-        this.room = Math.min(4 * checkpointLength + (1 << 20), Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 12));
+        this.room = Math.min(2 * checkpointLength + (1 << 20), Math.min(1 << 29, Runtime.getRuntime().maxMemory() / 24));
         this.queue = queue;
         forget();
     }
@@ -47,7 +46,6 @@ final class EditReader {
     private void forget() {
         known = new KnownRecords(room);
         edits = new Edit[1 << 8];
-        agreement = null;
     }
 
     /** Decodes every record. The result must be the same. */
@@ -102,28 +100,30 @@ final class EditReader {
     }
 
     /**
-     * False if the checkpoint differs from the state, or may do so.
+     * Passes on the records at the offsets {@code [from, to)} of a checkpoint.
      *
-     * @param ignored the same in every call
+     * @param length about how many bytes they have
+     * @throws UncheckedIOException if the file cannot be read any more
      */
-    boolean agrees(CheckpointFacts checkpoint, ClusterState state, Set<String> ignored) throws IOException {
+    void match(Scan checkpoint, long from, long to, long length, Matches matches) {
         if (known.isFull()) {
             forget();
+            matches.forget();
         }
-        Agreement check = agreement != null && agreement.isAbout(state) ? agreement : new Agreement(state, ignored);
-        check.begin();
-        known.makeRoom(checkpoint.file().length());
-        Batches in = Batches.open(checkpoint.scan().orElseThrow(), 0, Long.MAX_VALUE);
-        Source source = new Source(StateFold.origin(checkpoint));
-        while (in.nextBatch()) {
-            while (in.nextRecord()) {
-                if (!check.takes(numberOf(in))) {
-                    record(in, source, check);
+        known.makeRoom(length + length / 16);
+        Source unused = new Source(null);
+        try {
+            Batches in = Batches.open(checkpoint, from, to);
+            while (in.nextBatch()) {
+                while (in.nextRecord()) {
+                    if (!matches.takes(numberOf(in))) {
+                        record(in, unused, matches);
+                    }
                 }
             }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
-        agreement = check.holds() ? check : null;
-        return agreement != null;
     }
 
     private int numberOf(Batches in) {

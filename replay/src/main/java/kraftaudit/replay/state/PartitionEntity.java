@@ -7,6 +7,8 @@ import kraftaudit.reader.identity.DirectoryId;
  * plain numbers: objects would be scattered over memory, and the garbage collector would have to copy each of them.
  */
 final class PartitionEntity extends Entity {
+    /** Whether the {@link PartitionIndex} of its state has it. */
+    boolean indexed;
     /** Of the last record that changed values. As the first field, it is read from memory together with the hash. */
     private long lastOffset = -1;
     private final NamedEntity topic;
@@ -169,14 +171,56 @@ final class PartitionEntity extends Entity {
         }
     }
 
+    boolean hasLargeIsr() {
+        return isr == Packed.TOO_LARGE;
+    }
+
+    /** Whether one of the {@link PlainChanges} with this leader would be a {@link RoutineChange}. */
+    boolean isRoutine(long givenLeader) {
+        boolean usual = rare == RareValues.NONE && Packed.isList(isr) && Packed.isList(replicas) && leader > Packed.NOBODY
+            && Packed.isEpoch(leaderEpoch) && Packed.isEpoch(partitionEpoch);
+        return usual && (givenLeader == Packed.NONE || Packed.has(isr, Packed.toLeader(givenLeader)));
+    }
+
+    /** Applies a routine change as {@link PlainChanges#on} does, and describes it. */
+    void change(long givenIsr, long givenLeader, Source source, RoutineChange description) {
+        description.setPartition(this, replicas, directories);
+        description.setBefore(isr, leader, leaderEpoch, partitionEpoch);
+        description.setRecord(givenIsr, givenLeader, source);
+        int slots = 1 << PartitionState.PARTITION_EPOCH;
+        partitionEpoch++;
+        if (givenIsr != Packed.NONE && givenIsr != isr) {
+            slots |= 1 << PartitionState.ISR;
+            isr = givenIsr;
+        }
+        if (givenLeader != Packed.NONE) {
+            slots |= 1 << PartitionState.LEADER_EPOCH | (givenLeader == leader ? 0 : 1 << PartitionState.LEADER);
+            leader = givenLeader;
+            leaderEpoch++;
+        }
+        if (byName != null) {
+            byName = null;
+        }
+        setByRecord(slots, source.offset(), source.epoch(), source.timestamp());
+    }
+
     /** @param slots a bit for each slot that the record has changed, as in {@link PartitionState#slotsUnlike} */
     void setBy(int slots, Origin origin) {
+        if (origin.checkpoint() || slots == 0) {
+            release(slots);
+            keep(slots, origin);
+        } else {
+            setByRecord(slots, origin.offset(), origin.epoch(), origin.timestamp());
+        }
+    }
+
+    private void release(int slots) {
         lastSlots &= (short) ~slots;
         earlierSlots &= (short) ~slots;
-        if (origin.checkpoint() || slots == 0) {
-            keep(slots, origin);
-            return;
-        }
+    }
+
+    private void setByRecord(int slots, long offset, int epoch, long timestamp) {
+        release(slots);
         if (lastSlots != 0) {
             if (earlierSlots != 0) {
                 keep(earlierSlots, earlier());
@@ -187,9 +231,9 @@ final class PartitionEntity extends Entity {
             earlierTime = lastTime;
         }
         lastSlots = (short) slots;
-        lastOffset = origin.offset();
-        lastEpoch = origin.epoch();
-        lastTime = origin.timestamp();
+        lastOffset = offset;
+        lastEpoch = epoch;
+        lastTime = timestamp;
     }
 
     private void keep(int slots, Origin origin) {

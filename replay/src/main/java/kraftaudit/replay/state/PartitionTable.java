@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Something for each partition of a topic, by number. Kafka numbers them from 0, so an array finds them fastest. A number far
@@ -51,6 +52,16 @@ final class PartitionTable<T> {
 
     int count() {
         return count;
+    }
+
+    boolean anyMatch(Predicate<? super T> wanted) {
+        for (int number = 0; number < dense.length; number++) {
+            T partition = get(number);
+            if (partition != null && wanted.test(partition)) {
+                return true;
+            }
+        }
+        return sparse != null && sparse.values().stream().anyMatch(wanted);
     }
 
     /** In the order of their numbers. */

@@ -17,11 +17,13 @@ final class PlainChanges {
 
     private final long[] rows;
     private final int[] hashes;
+    private final PartitionEntity[] guesses;
     private int count;
 
     PlainChanges(int room) {
         rows = new long[WIDTH * room];
         hashes = new int[room];
+        guesses = new PartitionEntity[room];
     }
 
     /** The ISR and the leader are {@link Packed}, and {@link Packed#NONE} if they stay. */
@@ -46,6 +48,11 @@ final class PlainChanges {
     /** Of their keys. */
     int[] hashes() {
         return hashes;
+    }
+
+    /** For each change, the partition that it is probably about, or null. See {@link Edit.Sink#guess}. */
+    PartitionEntity[] guesses() {
+        return guesses;
     }
 
     long topicMost(int index) {
@@ -82,10 +89,10 @@ final class PlainChanges {
     }
 
     /** See {@link PartitionEdit#on}. The ISR before it must not be {@link Packed#TOO_LARGE}. */
-    PartitionState on(int index, PartitionState before) {
-        boolean elects = leader(index) != Packed.NONE;
-        long isr = isr(index) == Packed.NONE ? before.isr : isr(index);
-        long leader = elects ? leader(index) : before.leader;
+    static PartitionState on(PartitionState before, long givenIsr, long givenLeader) {
+        boolean elects = givenLeader != Packed.NONE;
+        long isr = givenIsr == Packed.NONE ? before.isr : givenIsr;
+        long leader = elects ? givenLeader : before.leader;
         long leaderEpoch = elects ? Packed.plus(before.leaderEpoch, 1) : before.leaderEpoch;
         return new PartitionState(isr, leader, leaderEpoch, Packed.plus(before.partitionEpoch, 1), before.replicas,
             before.directories, before.rare);

@@ -8,12 +8,15 @@ final class StateEditor implements Edit.Sink {
     private final ClusterState state;
     private final Change.Listener listener;
     private final Consumer<Unreplayable> faults;
+    /** Null if the listener wants every change passed to it. */
+    private final PartitionChanges routine;
     private final Patch removal = new Patch(true);
 
     StateEditor(ClusterState state, Change.Listener listener, Consumer<Unreplayable> faults) {
         this.state = state;
         this.listener = listener;
         this.faults = faults;
+        this.routine = listener.routineChangesGoTo().orElse(null);
     }
 
     @Override
@@ -40,18 +43,28 @@ final class StateEditor implements Edit.Sink {
     // ---- partitions ----
 
     @Override
-    public void expect(int[] hashes, int from, int to) {
-        state.expect(hashes, from, to);
+    public void guess(PlainChanges changes) {
+        state.guess(changes);
+    }
+
+    @Override
+    public void expect(PlainChanges changes, int from, int to) {
+        state.expect(changes, from, to);
     }
 
     @Override
     public void edit(PlainChanges changes, int index, Source source) {
         PartitionEntity partition = state.findPartition(changes, index);
-        PartitionState before = partition == null ? null : partition.partitionState();
-        if (before == null || before.isr == Packed.TOO_LARGE || state.doubtedBelow() > 0) {
+        long isr = changes.isr(index);
+        long leader = changes.leader(index);
+        if (partition == null || partition.hasLargeIsr() || state.doubtedBelow() > 0) {
             edit(changes.edit(index), source);
+        } else if (routine != null && partition.isRoutine(leader)) {
+            partition.change(isr, leader, source, routine.addRoutine());
+            state.edited(partition);
         } else {
-            move(partition, before, changes.on(index, before), source);
+            PartitionState before = partition.partitionState();
+            move(partition, before, PlainChanges.on(before, isr, leader), source);
         }
     }
 

@@ -32,6 +32,8 @@ public final class StateFold implements AutoCloseable {
     private final Uncounted uncounted;
     private final EditQueue queue = new EditQueue();
     private final EditReader reader;
+    /** Reads a part of each checkpoint that is compared. */
+    private final EditReader helper;
     private final List<Unreplayable> unreplayable = new ArrayList<>();
 
     private ClusterState state;
@@ -43,6 +45,8 @@ public final class StateFold implements AutoCloseable {
     private Optional<Backfill> backfill = Optional.empty();
     /** The checkpoint that the state could not be filled in from. */
     private CheckpointFacts unfit;
+    /** Of the checkpoint that was compared last, if that agreed; otherwise null. */
+    private Agreement agreement;
     private int nextPiece;
     private IntConsumer progress = percent -> { };
     private long goal = Long.MAX_VALUE;
@@ -63,8 +67,11 @@ public final class StateFold implements AutoCloseable {
         this.held = branch.held();
         this.pieces = LogPieces.of(history, branch);
         this.checkpoints = checkpointsOf(history, branch);
-        this.reader = new EditReader(schemas.with(profile), new RecordTypes(profile.apiKey(), partitions),
-            checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length(), queue);
+        Schemas all = schemas.with(profile);
+        RecordTypes types = new RecordTypes(profile.apiKey(), partitions);
+        long checkpointLength = checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length();
+        this.reader = new EditReader(all, types, checkpointLength, queue);
+        this.helper = new EditReader(all, types, checkpointLength, queue);
         this.uncounted = new Uncounted(branch.state().transactions(), held);
         this.position = pieces.isEmpty() ? 0 : pieces.get(0).from();
         this.begun = position == 0 && !pieces.isEmpty();
@@ -150,6 +157,7 @@ public final class StateFold implements AutoCloseable {
     /** Decodes every record. The result must be the same. */
     void readThoroughly() {
         reader.readThoroughly();
+        helper.readThoroughly();
     }
 
     /**
@@ -297,8 +305,18 @@ public final class StateFold implements AutoCloseable {
         return new Origin(checkpoint.id().endOffset() - 1, checkpoint.id().epoch(), checkpoint.timestamp(), true);
     }
 
+    /**
+     * False if the checkpoint differs from the state, or may do so.
+     *
+     * @param ignored the same in every call
+     */
     boolean agrees(CheckpointFacts checkpoint, Set<String> ignored) throws IOException {
-        return reader.agrees(checkpoint, state, ignored);
+        Agreement check = agreement != null && agreement.isAbout(state) ? agreement : new Agreement(state, ignored);
+        agreement = null;
+        if (check.holdsFor(checkpoint.scan().orElseThrow(), reader, helper, queue)) {
+            agreement = check;
+        }
+        return agreement != null;
     }
 
     /** The state in a checkpoint, without the log. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
@@ -59,16 +60,15 @@ class AgreementTest {
         }
         CaptureHistory history = Replayed.nodes(ReplayOptions.NONE, node.segment(0, log.toArray(byte[][]::new)));
         assertTrue(expected.contains(true) && expected.contains(false));
-        assertEquals(expected, agreements(history, true));
-        assertEquals(expected, agreements(history, false));
+        assertEquals(expected, agreements(history, StateFold::readThoroughly));
+        assertEquals(expected, agreements(history, fold -> { }));
+        assertEquals(expected, agreements(history, StateFold::useSecondThread));
     }
 
-    private static List<Boolean> agreements(CaptureHistory history, boolean thorough) throws IOException {
+    private static List<Boolean> agreements(CaptureHistory history, Consumer<StateFold> way) throws IOException {
         List<Boolean> found = new ArrayList<>();
         try (StateFold fold = new StateFold(history, history.main().orElseThrow(), Schemas.builtIn(), Replayed.profile())) {
-            if (thorough) {
-                fold.readThoroughly();
-            }
+            way.accept(fold);
             for (CheckpointFacts checkpoint : fold.checkpoints()) {
                 fold.advance(checkpoint.id().endOffset(), Change.Listener.NONE);
                 found.add(fold.agrees(checkpoint, Set.of()));
