@@ -65,12 +65,19 @@ final class UncleanElections {
 
     /** Replicas that have been down since before the election, and whose folders were not examined. */
     private List<Integer> unsaved(Episode election) {
-        return analysis.health().episodes().stream()
-            .filter(down -> down.type() == Episode.Type.BROKER_DOWN && down.lasts()
-                && down.from().offset() <= election.from().offset() + election.state().replicaCount()
+        return analysis.derived(StillDown.class, StillDown::of).episodes().stream()
+            .filter(down -> down.from().offset() <= election.from().offset() + election.state().replicaCount()
                 && down.node() != election.node() && election.state().replicas().has(down.node()))
             .map(Episode::node)
             .filter(node -> analysis.replicas().node(node).filter(copy -> copy.node().hasFolders()).isEmpty()).toList();
+    }
+
+    /** The brokers that are down at the end. They are asked for at every election, among all episodes of the log. */
+    private record StillDown(List<Episode> episodes) {
+        static StillDown of(Analysis analysis) {
+            return new StillDown(analysis.health().episodes().stream()
+                .filter(down -> down.type() == Episode.Type.BROKER_DOWN && down.lasts()).toList());
+        }
     }
 
     private static List<String> partitions(List<Episode> elections) {
