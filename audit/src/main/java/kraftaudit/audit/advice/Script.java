@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 public final class Script {
     /** The name of the script in the folder that {@code --output} writes. */
     public static final String NAME = "fix.sh";
+    /** What the commands of a plan call the folder of the script. */
+    public static final String FOLDER = "fix";
 
     private static final Pattern DEFINITION = Pattern.compile("(?ms)^(?:#[^\\n]*\\n)*(\\w+)\\(\\) [{(]$.*?^[})]$");
     private static final Pattern WORD = Pattern.compile("[a-z_]+");

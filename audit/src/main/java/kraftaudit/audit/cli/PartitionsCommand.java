@@ -107,7 +107,7 @@ final class PartitionsCommand extends CaptureCommand {
             clusters.add(chosen);
         }
         folder.ifPresent(written -> page.blank().line(0, 2, "Written to " + written + ". Follow " + written.resolve("PLAN.md")
-            + ", step by step."));
+            + ", step by step." + otherName(written, answers)));
         print(switch (format.format()) {
             case TEXT -> page.toString();
             case CSV -> PartitionsDocument.of(clusters, answers.triage()).csv(output().csvRaw());
@@ -117,5 +117,11 @@ final class PartitionsCommand extends CaptureCommand {
             tellOfMissing(NothingFits.inCapture(capture, wanted));
         }
         return failOn.exitCode(() -> report.findings().stream());
+    }
+
+    /** Otherwise the printed commands could run the script of an earlier plan. */
+    private static String otherName(Path written, Answers answers) {
+        return answers.triage().script().isEmpty() || written.endsWith(Script.FOLDER) ? ""
+            : " Its commands call this folder " + Script.FOLDER + ", so copy it to the nodes under that name.";
     }
 }

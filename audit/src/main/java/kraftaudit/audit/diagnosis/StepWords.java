@@ -13,9 +13,6 @@ import kraftaudit.audit.upgrades.Release;
 
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */
 final class StepWords {
-    /** The folder that the steps' commands write the script to. */
-    private static final String FOLDER = "fix";
-
     private final Nodes nodes;
     private final List<Action> plan;
     private final int firstNumber;
@@ -47,9 +44,9 @@ final class StepWords {
     /** Only an audit for the same release has the steps of an upgrade, and so the same numbers. */
     private Action writingScript(Action action) {
         if (upgrade.isPresent()) {
-            return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + FOLDER);
+            return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + Script.FOLDER);
         }
-        return action.tool("partitions", "--output " + FOLDER);
+        return action.tool("partitions", "--output " + Script.FOLDER);
     }
 
     /** The plan of a recovery has its variables set once, at the beginning. */
@@ -59,7 +56,7 @@ final class StepWords {
         }
         boolean movesAside = action.type() == Type.SAVE || action.type() == Type.REPAIR_FILES
             || action.type() == Type.REPLACE_REPLICAS;
-        return (movesAside ? "OLD=/path/outside/log-dirs " : "") + "sh " + FOLDER + "/" + Script.NAME + " " + number;
+        return (movesAside ? "OLD=/path/outside/log-dirs " : "") + "sh " + Script.FOLDER + "/" + Script.NAME + " " + number;
     }
 
     private String text(Action action) {

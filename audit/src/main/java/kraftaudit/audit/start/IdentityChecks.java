@@ -208,7 +208,7 @@ final class IdentityChecks {
                 + "which have the values for the file.");
         } else if (clusterId().isEmpty()) {
             return Action.of(Type.HOLD, first + ". The file needs the cluster id, which nothing here has. Add a copy of another "
-                + "node and repeat the audit. Without one, look for clusterId= in server.log or for \"Cluster ID\" in the log of "
+                + "node and repeat the audit. Without one, look for clusterId in server.log or for \"Cluster ID\" in the log of "
                 + "a client, and write meta.properties with " + English.and(lines(disk, "ID")) + ".");
         }
         List<String> lines = lines(disk, clusterId().get());
