@@ -104,6 +104,11 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
             && why != Why.WRONG_NAME && why != Why.NOT_IN_LOG_DIRS;
     }
 
+    /** Whether batches lie behind the end that a start gives its log. */
+    public boolean hasHole() {
+        return folder.filter(found -> found.has(PartitionFolder.Flaw.Type.HOLE)).isPresent();
+    }
+
     /** The last part of the folder's name. */
     public String folderName() {
         return folder.map(found -> found.file().ownName()).orElse(why == Why.BAD_NAME ? partition : "");

@@ -202,7 +202,8 @@ public final class Replicas {
         FolderSorting sorting = new FolderSorting(node, metadata);
         brokers.put(node.id(), sorting);
         for (Disk disk : node.node().disks()) {
-            for (PartitionFolder folder : disk.contents().folders()) {
+            boolean crashed = liveness(node.id()).mayHaveLostWrites() && !disk.stoppedInOrder();
+            for (PartitionFolder folder : crashed ? disk.contents().foldersAfterCrash() : disk.contents().folders()) {
                 add(found, node.id(), disk, folder, node.id() < 0 ? Why.NO_METADATA : sorting.of(disk, folder));
             }
             List<String> misnamed = node.node().isOutsideLogDirs(disk) ? List.of() : disk.contents().misnamed();

@@ -59,7 +59,10 @@ final class LostMessages {
             }
         }
         Map<Boolean, List<Loss>> sure = tails.stream().collect(Collectors.partitioningBy(lost::isSure));
-        return Stream.of(problem(sure.get(true), Urgency.LOST, " on no copied disk"),
+        Map<Boolean, List<Loss>> holed = sure.get(true).stream()
+            .collect(Collectors.partitioningBy(loss -> loss.outlook().replicas().stream().anyMatch(Replica::hasHole)));
+        return Stream.of(problem(holed.get(false), Urgency.LOST, " on no copied disk"),
+            problem(holed.get(true), Urgency.LOST, " missing, or lie behind a hole in a log, where Kafka cannot read them"),
             problem(sure.get(false), Urgency.UNCERTAIN, " missing, unless the broker was copied while it ran"),
             problem(overwritten, Urgency.LOST, " lost"), doubt(doubtful)).flatMap(Optional::stream).toList();
     }
@@ -175,7 +178,7 @@ final class LostMessages {
         PartitionFolder folder = loss.witness().folder().orElseThrow();
         String offsets = loss.outlook().name() + " offsets " + loss.from() + " to " + (loss.to() - 1);
         MessageCount count = MessageCount.of(folder, Math.max(0, Math.min(loss.from(), folder.log().end() - 1)), loss.to());
-        if (!TimeWords.isTime(count.lastTime())) {
+        if (!TimeWords.isTime(count.lastTime()) || loss.witness().hasHole()) {
             return offsets;
         }
         return offsets + (loss.held() ? ", written from " + TimeWords.second(count.firstTime()) + " on"

@@ -146,8 +146,9 @@ final class Clients implements AutoCloseable {
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
+    /** The long key makes the logs fill several pages, so that a power loss can take one from the middle. */
     private ProducerRecord<String, String> next(TopicPartition partition) {
-        return new ProducerRecord<>(partition.topic(), partition.partition(), null, "m" + numbers.incrementAndGet());
+        return new ProducerRecord<>(partition.topic(), partition.partition(), "k".repeat(700), "m" + numbers.incrementAndGet());
     }
 
     void beginWriting() {

@@ -135,7 +135,7 @@ final class Faults {
         }
     }
 
-    /** The nodes die at once, and about half of their partitions lose 2 to 50 batches. */
+    /** The nodes die at once, and about half of their partitions lose 2 to 50 batches. Some lose one of their last pages. */
     private void powerLoss(List<Integer> nodes) throws Exception {
         machines.kill(nodes);
         clients.stopWriting();
@@ -145,6 +145,9 @@ final class Faults {
             for (Path segment : Segments.below(machines.data(node))) {
                 if (cuts.nextBoolean()) {
                     Segments.cut(segment, 2 + cuts.nextInt(49), cuts.nextInt(8) == 0);
+                }
+                if (cuts.nextInt(6) == 0) {
+                    Segments.losePage(segment, cuts.nextInt(3));
                 }
             }
         }

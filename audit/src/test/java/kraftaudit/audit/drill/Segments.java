@@ -9,14 +9,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 
 /** The segments of partitions, read with Kafka's own classes. */
 final class Segments {
+    private static final int PAGE = 4096;
 
     private Segments() {
     }
@@ -32,10 +36,27 @@ final class Segments {
         }
     }
 
+    /** The sound batches, also those behind a hole. */
     private static List<MutableRecordBatch> batches(Path segment) throws IOException {
         List<MutableRecordBatch> batches = new ArrayList<>();
-        MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(segment))).batches().forEach(batches::add);
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
+        int at = 0;
+        while (at < bytes.limit()) {
+            Optional<MutableRecordBatch> batch = soundBatch(bytes.slice(at, bytes.limit() - at));
+            batch.ifPresent(batches::add);
+            at += batch.map(MutableRecordBatch::sizeInBytes).orElse(1);
+        }
         return batches;
+    }
+
+    private static Optional<MutableRecordBatch> soundBatch(ByteBuffer bytes) {
+        try {
+            Iterator<MutableRecordBatch> batches = MemoryRecords.readableRecords(bytes).batches().iterator();
+            return Optional.ofNullable(batches.hasNext() ? batches.next() : null)
+                .filter(batch -> batch.magic() == 2 && batch.isValid());
+        } catch (CorruptRecordException none) {
+            return Optional.empty();
+        }
     }
 
     /** The value of every message in a whole batch below a folder. */
@@ -61,6 +82,16 @@ final class Segments {
         long length = batches.stream().limit(Math.max(0, batches.size() - lost)).mapToLong(MutableRecordBatch::sizeInBytes).sum();
         try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
             file.truncate(length + (torn ? 30 : 0));
+        }
+    }
+
+    /** Fills a page with zeros, as a power loss does if later pages reached the disk first. The last full one is page 0. */
+    static void losePage(Path segment, int fromEnd) throws IOException {
+        long page = Files.size(segment) / PAGE - 1 - fromEnd;
+        if (page >= 0) {
+            try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.allocate(PAGE), page * PAGE);
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.reader.batch.BatchHeader;
 
-/** Moves over the batch headers of one segment of a topic. It reads nothing of the records between them. */
+/** Moves over the batch headers of one segment of a topic. It parses none of the records between them. */
 public final class SegmentHeaders implements AutoCloseable {
     private static final int MAGIC_AT = 16;
     private static final int MAX_TIMESTAMP_AT = 35;
@@ -143,6 +143,12 @@ public final class SegmentHeaders implements AutoCloseable {
     private Optional<Header> stop(Flaw type) {
         flaw = Optional.of(type);
         return Optional.empty();
+    }
+
+    /** Whether the file has only zeros in {@code [from, to)}, or up to its end. */
+    public boolean isZero(long from, long to) throws IOException {
+        int count = (int) (Math.min(to, length) - from);
+        return file.read(from, count).flip().equals(ByteBuffer.allocate(count));
     }
 
     public long position() {

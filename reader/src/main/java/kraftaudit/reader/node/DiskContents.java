@@ -54,6 +54,16 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
             Optional.empty());
     }
 
+    /** The folders as a start after a power loss leaves them: one with a hole among its last batches ends there. */
+    public List<PartitionFolder> foldersAfterCrash() {
+        return folders.parallelStream().map(folder -> isRecovered(folder)
+            ? new UnsyncedTail(folder, offsets.recoveryPoint(folder.name().partition())).recovered() : folder).toList();
+    }
+
+    private boolean isRecovered(PartitionFolder folder) {
+        return !listed && folder.name().mark() == FolderName.Mark.NONE && folder.log().exact() && folder.tail().isPresent();
+    }
+
     /** Lists the directory again, since a folder with a metadata log in it counts as a copy of its own. */
     private static List<String> misnamed(Disk disk) {
         Map<Path, CapturedFile> seen = new HashMap<>();

@@ -78,7 +78,9 @@ public record PartitionFolder(CapturedFile file, FolderName name, Optional<Direc
             /** This small file is in UTF-16, which Kafka cannot read. Copying can cause that, so it was read as text. */
             UTF_16,
             /** This small file is also malformed, and begins with a byte order mark. */
-            BYTE_ORDER_MARK
+            BYTE_ORDER_MARK,
+            /** After a crash, the batches of this segment break off here, although the log goes on. Kafka cuts it here. */
+            HOLE
         }
     }
 

@@ -1,0 +1,99 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A power loss can leave pages of zeros in a log. Here they hit orders-3 on broker 2, which is its best replica otherwise. */
+class LogHoleTest {
+    private static final int PAGE = 4096;
+    private static final Pattern END = Pattern.compile("node2/data/orders-3: epoch \\d+, end (\\d+)");
+
+    @TempDir
+    private Path capture;
+    private Path segment;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), capture);
+        try (Stream<Path> files = Files.walk(capture)) {
+            segment = files.filter(file -> file.endsWith("node2/data/orders-3/00000000000000000000.log")).findAny().orElseThrow();
+        }
+    }
+
+    /** The segment has seven full pages and a part of the eighth. */
+    @ParameterizedTest
+    @CsvSource({"1,1,true", "2,3,true", "5,1,true", "6,1,true", "6,2,false", "7,1,false"})
+    void theLogEndsWhereKafkaCutsIt(int page, int pages, boolean goesOn) throws IOException {
+        long expected = endAfterRecovery(zero(page, pages));
+        String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
+        assertEquals(goesOn, said.contains("Do not start broker 2: it would cut orders-3 at offset " + expected + ","), said);
+        Matcher end = END.matcher(said);
+        assertEquals(expected, end.find() ? Long.parseLong(end.group(1)) : 0, said);
+    }
+
+    @Test
+    void aReplicaWithAHoleIsSavedAndNotCopiedOverTheOthers() throws IOException {
+        zero(1, 1);
+        String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
+        assertTrue(said.contains("best replica on broker 1"), said);
+        assertTrue(said.contains("On node 2: Save the folders whose logs have a hole"), said);
+        assertTrue(said.contains("orders-3 are missing, or lie behind a hole in a log"), said);
+    }
+
+    @Test
+    void theScriptSavesTheFolderAndSaysWhatItIsCalled(@TempDir Path out) throws IOException {
+        zero(1, 1);
+        Path folder = out.resolve("second try");
+        String said = Ran.run("partitions", "--stopped", "--output", folder.toString(), capture.toString()).flat();
+        assertTrue(said.contains("Its commands call this folder fix"), said);
+        assertTrue(Files.readString(folder.resolve("fix.sh")).contains("cp -Rp ./orders-3"));
+    }
+
+    @Test
+    void aPreallocatedSegmentHasNoHole() throws IOException {
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 2 << 20));
+        String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
+        assertTrue(said.contains("best replica on broker 2"), said);
+        assertFalse(said.contains("a hole"), said);
+    }
+
+    private byte[] zero(int page, int pages) throws IOException {
+        byte[] bytes = Files.readAllBytes(segment);
+        Arrays.fill(bytes, page * PAGE, Math.min(bytes.length, (page + pages) * PAGE), (byte) 0);
+        Files.write(segment, bytes);
+        return bytes;
+    }
+
+    /** As {@code LogSegment.recover} finds it. */
+    private static long endAfterRecovery(byte[] bytes) {
+        long end = 0;
+        try {
+            for (RecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
+                batch.ensureValid();
+                end = batch.nextOffset();
+            }
+            throw new AssertionError("the zeros have done no harm");
+        } catch (CorruptRecordException cut) {
+            return end;
+        }
+    }
+}
