@@ -94,6 +94,8 @@ final class Planner {
         if (startsAny || onlyStartIsLeft || has(Type.ADMINISTER) && nodes.quorum().hasNoLeader()) {
             starts.addAll(nodes.shutDown());
             starts.addAll(nodes.quorum().down());
+            // A controller has no partitions to show that it crashed with the brokers. It is started "if it is down".
+            nodes.quorum().voters().stream().filter(id -> nodes.liveness(id) == Liveness.ENDS_WITH_CRASH).forEach(starts::add);
         }
         return starts;
     }

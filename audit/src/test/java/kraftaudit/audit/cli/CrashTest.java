@@ -50,6 +50,13 @@ class CrashTest {
             "Start nodes 2 and 3", "Wait until clicks-0 has a leader", "Only then start node 1");
     }
 
+    /** The crash drill killed controller 1 together with the brokers, which then waited for it in vain. */
+    @Test
+    void aControllerThatEndsWithTheCrashIsStartedToo() {
+        String said = Ran.run("audit", Captures.folder("crash-with-controller").toString()).flat();
+        assertTrue(said.matches(".*Start nodes 1, 11[^.]*\\(those that are down\\).*"), said);
+    }
+
     @Test
     void onlyTheNamedNodesAreTakenForStopped() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
