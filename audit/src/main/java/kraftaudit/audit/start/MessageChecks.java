@@ -51,6 +51,7 @@ final class MessageChecks {
         checks.truncates();
         checks.setsAside();
         checks.hasSetAside();
+        checks.holdsWhatAllLack();
         checks.expires();
         checks.promotes();
         checks.leavesOutsideLogDirs();
@@ -183,10 +184,32 @@ final class MessageChecks {
         }
     }
 
+    /** After a crash, what a reassignment has left behind can be longer than every replica. */
+    private void holdsWhatAllLack() {
+        List<Replica> longest = rows.where(one -> isAside(one) && one.log().hasRecords() && isLongerThanShortLeaders(one));
+        if (!longest.isEmpty()) {
+            add("N06", Effect.ENDANGERS, longest, "it does not use " + Problem.some(longest.stream().map(Replica::place))
+                + " and may delete what is there, although no replica has all these messages",
+                DiskCommands.forEach(Type.SAVE, node, longest, "Save the unused folders that hold more than the replicas. "
+                    + "kafka-dump-log.sh --print-data-log reads their messages", (to, one) -> to.copyOut(one.folderName())));
+        }
+    }
+
+    private boolean isLongerThanShortLeaders(Replica aside) {
+        Outlook outlook = rows.outlook(aside);
+        List<Replica> leading = outlook.replicas().stream().filter(ShortLeader::canLeadShort).toList();
+        return !leading.isEmpty() && leading.stream().noneMatch(one -> spare(outlook, one).equals(Optional.of(aside)))
+            && outlook.best(Replica::isServed).filter(best -> !aside.holdsMoreThan(best)).isEmpty();
+    }
+
+    private static boolean isAside(Replica replica) {
+        return replica.why() == Why.ALREADY_STRAY || replica.why() == Why.NOT_ASSIGNED || replica.why() == Why.MARKED_DELETED;
+    }
+
     /** The partition has gone on without them. */
     private void hasSetAside() {
-        List<Replica> aside = rows.where(one -> (one.why() == Why.ALREADY_STRAY || one.why() == Why.NOT_ASSIGNED
-            || one.why() == Why.MARKED_DELETED) && one.discard().filter(cut -> cut.losesCommitted() || followsUncleanElection(one)
+        List<Replica> aside = rows.where(one -> isAside(one)
+            && one.discard().filter(cut -> cut.losesCommitted() || followsUncleanElection(one)
                 || cut.from() == one.log().start()).isPresent()
             && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly));
         boolean keepsStrays = StrayFolders.of(analysis, node.id()) == StrayFolders.RENAMED;

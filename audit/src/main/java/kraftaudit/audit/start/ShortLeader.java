@@ -33,7 +33,7 @@ record ShortLeader(Outlook outlook, Replica best, List<Replica> replicas) {
         return found;
     }
 
-    private static boolean canLeadShort(Replica replica) {
+    static boolean canLeadShort(Replica replica) {
         return replica.why() == Why.LEADS_SHORT || replica.why() == Why.ORDER_DECIDES
             || replica.why() == Why.LEADS_WITHOUT_FOLDER;
     }

@@ -57,6 +57,14 @@ class CrashTest {
         assertTrue(said.matches(".*Start nodes 1, 11[^.]*\\(those that are down\\).*"), said);
     }
 
+    /** In the crash drill, this folder had the only four messages of clicks-2 that were left. */
+    @Test
+    void aFolderThatWaitsForDeletionIsSavedIfItIsLongerThanEveryReplica() {
+        String said = Ran.run("audit", Captures.folder("crash-after-reassignment").toString()).flat();
+        assertTrue(said.contains("it does not use node13/data/clicks-2."), said);
+        assertInOrder(said, "On broker 13: Save the unused folders", "Start nodes");
+    }
+
     @Test
     void onlyTheNamedNodesAreTakenForStopped() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
