@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
     header = "whether a node will start, which messages are lost, and the repair script",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit partitions [options] PATH...",
     description = {"", "Compares the partition folders with the metadata. Says whether each node starts, what happens to",
-        "each replica, how many committed messages are lost, and how to fix it. It reads no message.",
+        "each replica, how many committed messages are lost, and how to fix it. It shows no message.",
         "A PATH may also be a node's server.properties.", ""},
     footer = {"", "Examples:", "  kraft-audit partitions /captures/incident-42",
         "  kraft-audit partitions --output fix /captures/incident-42",

@@ -187,7 +187,7 @@ public final class Replicas {
             state.ifPresent(end -> end.entities(Kind.PARTITION).forEach(partition -> found.put(partition, new ArrayList<>())));
             nodes.stream().filter(node -> node.node().hasFolders() || node.blank() && areExamined())
                 .forEach(node -> load(node, found));
-            older.forEach(node -> node.disks().forEach(disk -> disk.contents().folders()
+            older.forEach(node -> node.disks().forEach(disk -> folders(disk, true)
                 .forEach(folder -> add(earlier, node.id(), disk, folder, Why.CHANGING))));
             Map<Object, Outlook> all = new LinkedHashMap<>();
             found.forEach((key, replicas) -> all.put(key, key instanceof Entity partition
@@ -198,12 +198,15 @@ public final class Replicas {
         return outlooks;
     }
 
+    private static List<PartitionFolder> folders(Disk disk, boolean mayHaveCrashed) {
+        return mayHaveCrashed && !disk.stoppedInOrder() ? disk.contents().foldersAfterCrash() : disk.contents().folders();
+    }
+
     private void load(BrokerCopy node, Map<Object, List<Replica>> found) {
         FolderSorting sorting = new FolderSorting(node, metadata);
         brokers.put(node.id(), sorting);
         for (Disk disk : node.node().disks()) {
-            boolean crashed = liveness(node.id()).mayHaveLostWrites() && !disk.stoppedInOrder();
-            for (PartitionFolder folder : crashed ? disk.contents().foldersAfterCrash() : disk.contents().folders()) {
+            for (PartitionFolder folder : folders(disk, liveness(node.id()).mayHaveLostWrites())) {
                 add(found, node.id(), disk, folder, node.id() < 0 ? Why.NO_METADATA : sorting.of(disk, folder));
             }
             List<String> misnamed = node.node().isOutsideLogDirs(disk) ? List.of() : disk.contents().misnamed();

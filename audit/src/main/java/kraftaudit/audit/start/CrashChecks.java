@@ -168,7 +168,7 @@ final class CrashChecks {
                     (wentBack() ? "the recovered log may be out of date" : "it stopped without shutting down")
                         + ", and the listing of `collect` does not show whether it still has all of " + BrokerRows.names(listed),
                     Action.of(Type.HOLD, "Leave it stopped, and run `kraft-audit partitions` on the log directories of all "
-                        + "brokers. It reads only batch headers.")).affecting(listed));
+                        + "brokers. It reads only the ends of their logs.")).affecting(listed));
             }
             if (!alone.isEmpty()) {
                 found.add(Problem.of("N06", Problem.Effect.ENDANGERS, node, (nodes.liveness(broker).isKnownDown() ? ""

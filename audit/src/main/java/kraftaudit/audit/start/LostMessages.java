@@ -51,9 +51,11 @@ final class LostMessages {
         List<Loss> tails = new ArrayList<>();
         List<Loss> overwritten = new ArrayList<>();
         List<Loss> doubtful = new ArrayList<>();
+        List<Replica> onceHoled = new ArrayList<>();
         for (Outlook outlook : analysis.replicas().areExamined() ? analysis.replicas().outlooks() : List.<Outlook>of()) {
             if (outlook.partition().isPresent()) {
                 lost.tail(outlook).ifPresent(tails::add);
+                analysis.replicas().earlier(outlook.partition().get()).stream().filter(Replica::hasHole).forEach(onceHoled::add);
                 lost.overwritten(outlook, LostMessages::highWatermark).ifPresentOrElse(overwritten::add,
                     () -> lost.overwrittenAfterCrash(outlook).ifPresent(doubtful::add));
             }
@@ -64,7 +66,8 @@ final class LostMessages {
         return Stream.of(problem(holed.get(false), Urgency.LOST, " on no copied disk"),
             problem(holed.get(true), Urgency.LOST, " missing, or lie behind a hole in a log, where Kafka cannot read them"),
             problem(sure.get(false), Urgency.UNCERTAIN, " missing, unless the broker was copied while it ran"),
-            problem(overwritten, Urgency.LOST, " lost"), doubt(doubtful)).flatMap(Optional::stream).toList();
+            problem(overwritten, Urgency.LOST, " lost"), doubt(doubtful), behindHoles(onceHoled))
+            .flatMap(Optional::stream).toList();
     }
 
     /** The best log ends below a high watermark, and no replica that runs or was not copied can have the rest. */
@@ -118,6 +121,20 @@ final class LostMessages {
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE, IncidentWords.sentence(what))
             .affecting(losses.stream().map(loss -> loss.outlook().name()).toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList()).needs(KEEP_EARLIER);
+        return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
+    }
+
+    /** Nothing behind a hole is read, so it is unknown whether another replica had the same. */
+    private static Optional<Problem> behindHoles(List<Replica> earlier) {
+        if (earlier.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = earlier.stream().map(Replica::partition).distinct().toList();
+        String what = "in an earlier capture, batches of " + Problem.some(names.stream()) + " lie behind a hole in a log. "
+            + "A start discards those, so their messages are lost unless another replica had them";
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE + " hole", IncidentWords.sentence(what)).affecting(names)
+            .shownBy(earlier.stream().map(Replica::place).toList())
+            .needs(Action.of(Action.Type.FOLLOW_UP, "Keep the earlier capture. It may hold lost messages."));
         return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 

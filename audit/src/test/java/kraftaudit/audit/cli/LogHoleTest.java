@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A power loss can leave pages of zeros in a log. Here they hit orders-3 on broker 2, which is its best replica otherwise. */
 class LogHoleTest {
@@ -43,11 +44,37 @@ class LogHoleTest {
     @ParameterizedTest
     @CsvSource({"1,1,true", "2,3,true", "5,1,true", "6,1,true", "6,2,false", "7,1,false"})
     void theLogEndsWhereKafkaCutsIt(int page, int pages, boolean goesOn) throws IOException {
-        long expected = endAfterRecovery(zero(page, pages));
+        assertCutAt(endAfterRecovery(zero(page, pages)), goesOn);
+    }
+
+    private void assertCutAt(long expected, boolean goesOn) {
         String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
         assertEquals(goesOn, said.contains("Do not start broker 2: it would cut orders-3 at offset " + expected + ","), said);
         Matcher end = END.matcher(said);
         assertEquals(expected, end.find() ? Long.parseLong(end.group(1)) : 0, said);
+    }
+
+    /** Zeros can begin at any byte of a header. Some make it look like that of an old message, or like a sound one. */
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 4, 8, 11, 12, 16, 17, 24, 40, 60, 70})
+    void zerosThatBeginWithinOneOfTheLastHeaders(int within) throws IOException {
+        byte[] bytes = Files.readAllBytes(segment);
+        int batch = lateBatch(bytes);
+        Arrays.fill(bytes, batch + within, batch + 700, (byte) 0);
+        Files.write(segment, bytes);
+        assertCutAt(endAfterRecovery(bytes), true);
+        // The same just after Kafka has begun a new segment.
+        Files.createFile(segment.resolveSibling("00000000000000000742.log"));
+        assertCutAt(endAfterRecovery(bytes), true);
+    }
+
+    @Test
+    void zerosThatLeaveEveryHeaderAsItIs() throws IOException {
+        byte[] bytes = Files.readAllBytes(segment);
+        int batch = lateBatch(bytes);
+        Arrays.fill(bytes, batch + 61, batch + 70, (byte) 0);
+        Files.write(segment, bytes);
+        assertCutAt(endAfterRecovery(bytes), true);
     }
 
     @Test
@@ -69,11 +96,31 @@ class LogHoleTest {
     }
 
     @Test
+    void aHoleInAnEarlierCaptureGetsNoAllClearAfterTheStart(@TempDir Path before) throws IOException {
+        Captures.unpack(Path.of("src/test/packed/power-loss-before.tar.xz"), before);
+        segment = before.resolve("node2/data/orders-3/00000000000000000000.log");
+        String after = Captures.folder("power-loss-after").toString();
+        assertFalse(Ran.run("audit", "--details", before.toString(), after).flat().contains("behind a hole"));
+        zero(5, 1);
+        String said = Ran.run("audit", "--details", before.toString(), after).flat();
+        assertTrue(said.contains("In an earlier capture, batches of orders-3 lie behind a hole"), said);
+    }
+
+    @Test
     void aPreallocatedSegmentHasNoHole() throws IOException {
         Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 2 << 20));
         String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
         assertTrue(said.contains("best replica on broker 2"), said);
         assertFalse(said.contains("a hole"), said);
+    }
+
+    /** The position of a batch behind the last one that the index names. */
+    private static int lateBatch(byte[] bytes) {
+        int batch = 0;
+        while (batch < bytes.length - 1500) {
+            batch += 12 + ByteBuffer.wrap(bytes).getInt(batch + 8);
+        }
+        return batch;
     }
 
     private byte[] zero(int page, int pages) throws IOException {

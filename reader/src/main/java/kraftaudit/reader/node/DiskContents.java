@@ -61,7 +61,8 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
     }
 
     private boolean isRecovered(PartitionFolder folder) {
-        return !listed && folder.name().mark() == FolderName.Mark.NONE && folder.log().exact() && folder.tail().isPresent();
+        return !listed && folder.name().mark() == FolderName.Mark.NONE && folder.tail().isPresent()
+            && !folder.has(PartitionFolder.Flaw.Type.UNREAD);
     }
 
     /** Lists the directory again, since a folder with a metadata log in it counts as a copy of its own. */

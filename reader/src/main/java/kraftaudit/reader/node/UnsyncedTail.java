@@ -14,12 +14,11 @@ import kraftaudit.reader.node.PartitionFolder.Flaw;
 /**
  * Looks for a hole among the last batches of a folder. Pages reach the disk in any order, so after a power loss a log can go on
  * behind one that never did. Kafka then reads the segments from the recovery point on, and cuts the log at the first batch that
- * is not sound. This follows the batch headers, so it does not find a hole that lies within one batch.
+ * is not sound. This does the same, but only for the batches of the last minutes.
  */
 final class UnsyncedTail {
     /** Linux writes pages back after 30 seconds by default. Older batches are not read: there can be terabytes of them. */
     private static final long UNSYNCED_MS = 120_000;
-    private static final int PAGE = 4096;
     /** How far zeros are followed, to see whether the log goes on. A preallocated segment has up to a gigabyte of them. */
     private static final int LONGEST_HOLE = 1 << 20;
 
@@ -53,40 +52,51 @@ final class UnsyncedTail {
             }
             return folder;
         } catch (IOException unreadable) {
-            return with(folder.log(), List.of(new Flaw(Flaw.Type.UNREAD, "", 0)));
+            return with(folder.log(), Stream.concat(folder.flaws().stream(), Stream.of(new Flaw(Flaw.Type.UNREAD, "", 0))));
         }
     }
 
-    /** Empty if the batches of a segment, from an offset on, are as the folder has them. */
+    /** Empty if the batches of a segment, from an offset on, are sound up to its end. */
     private Optional<PartitionFolder> cutIn(long base, long start) throws IOException {
         try (SegmentHeaders headers = new SegmentHeaders(folder.file().path(), base)) {
             headers.skipTowards(start);
             Optional<Header> last = Optional.empty();
-            long lastAt = headers.position();
-            long stop = lastAt;
-            for (Optional<Header> next = headers.next(); next.isPresent(); next = headers.next()) {
+            long stop = headers.position();
+            Optional<Header> next = headers.next();
+            while (next.isPresent() && headers.checksumPasses(stop, headers.position())) {
                 last = next;
-                lastAt = stop;
                 stop = headers.position();
+                next = headers.next();
             }
-            // Without a flaw, the messages of this segment are from before Kafka 0.11.
-            if (headers.isAtEnd() || headers.flaw().isEmpty() && last.isEmpty()) {
+            boolean beforeKafka011 = last.isEmpty() && next.isEmpty() && headers.flaw().isEmpty();
+            if (stop == headers.length() || beforeKafka011) {
                 return Optional.empty();
             }
-            boolean zeros = headers.isZero(stop, stop + BatchHeader.PREFIX);
-            long page = (stop - 1) / PAGE * PAGE;
-            boolean lastIsHit = zeros && page > lastAt && headers.isZero(page, stop);
-            long reached = last.map(Header::end).orElse(base);
-            boolean goesOn = reached < folder.log().end() || zeros && !headers.isZero(stop, stop + LONGEST_HOLE);
-            if (!goesOn && !lastIsHit) {
-                return Optional.empty();
-            }
-            long end = lastIsHit ? last.orElseThrow().offset() : reached;
-            int epoch = last.filter(any -> !lastIsHit).map(Header::epoch).orElseGet(() -> notedEpochBelow(end));
-            Flaw hole = new Flaw(Flaw.Type.HOLE, SegmentHeaders.name(base, ".log"), lastIsHit ? lastAt : stop);
-            return Optional.of(with(new Extent(Math.min(folder.log().start(), end), end, true, epoch),
-                goesOn ? List.of(hole) : List.of()));
+            long end = last.isPresent() ? last.get().end() : next.map(Header::offset).orElse(base);
+            int epoch = last.map(Header::epoch).orElseGet(() -> notedEpochBelow(end));
+            Stream<Flaw> hole = goesOn(headers, base, next.map(Header::end).orElse(end))
+                ? Stream.of(new Flaw(Flaw.Type.HOLE, SegmentHeaders.name(base, ".log"), stop)) : Stream.empty();
+            // Kafka's cut settles whatever else was wrong with the end.
+            Stream<Flaw> others = folder.flaws().stream()
+                .filter(flaw -> flaw.type() != Flaw.Type.TORN && flaw.type() != Flaw.Type.BAD_HEADER);
+            Extent log = new Extent(Math.min(folder.log().start(), end), end, true, epoch);
+            return Optional.of(with(log, Stream.concat(others, hole)));
         }
+    }
+
+    /**
+     * Whether anything is left of the log behind the place that the headers have reached.
+     *
+     * @param reached the offset at that place
+     */
+    private boolean goesOn(SegmentHeaders headers, long base, long reached) throws IOException {
+        if (folder.tail().orElseThrow().base() > base || folder.log().exact() && reached < folder.log().end()) {
+            return true;
+        }
+        long at = headers.position();
+        boolean endsWithinBatch = headers.flaw().equals(Optional.of(SegmentHeaders.Flaw.TORN))
+            && !headers.isZero(at, at + BatchHeader.PREFIX);
+        return !endsWithinBatch && !headers.isZero(at + BatchHeader.LENGTH, at + LONGEST_HOLE);
     }
 
     /** An offset that was written well before the last one, found in steps that grow. */
@@ -118,9 +128,8 @@ final class UnsyncedTail {
             .orElse(-1);
     }
 
-    private PartitionFolder with(Extent log, List<Flaw> more) {
-        List<Flaw> flaws = Stream.concat(folder.flaws().stream(), more.stream()).toList();
+    private PartitionFolder with(Extent log, Stream<Flaw> flaws) {
         return new PartitionFolder(folder.file(), folder.name(), folder.topicId(), folder.epochs(), folder.segments(), log,
-            folder.highWatermark(), flaws, folder.tail());
+            folder.highWatermark(), flaws.toList(), folder.tail());
     }
 }
