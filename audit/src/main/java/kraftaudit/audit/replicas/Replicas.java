@@ -222,6 +222,15 @@ public final class Replicas {
             .add(new Replica(name, broker, Optional.of(disk), Optional.of(folder), why, Optional.empty()));
     }
 
+    /** A disk from an older snapshot lacks the topics that were created since, and its broker can lead them all the same. */
+    private Why withoutFolder(int broker, Entity partition, boolean setAside) {
+        if (!brokers.containsKey(broker)) {
+            return Why.NOT_COPIED;
+        }
+        Why why = brokers.get(broker).withoutFolder(partition, setAside);
+        return why == Why.CHANGING && liveness(broker) == Liveness.OLDER_DISK ? Why.FOLLOWS_WITHOUT_FOLDER : why;
+    }
+
     private Outlook meet(Entity partition, List<Replica> replicas, List<Replica> before) {
         String name = partition.name();
         Value.Ids assigned = partition.partitionState().replicas();
@@ -234,8 +243,8 @@ public final class Replicas {
                 served |= replica.broker() == broker && (replica.isServed() || replica.why() == Why.MOVING);
             }
             if (!served) {
-                replicas.add(new Replica(name, broker, Optional.empty(), Optional.empty(), brokers.containsKey(broker)
-                    ? brokers.get(broker).withoutFolder(partition, any) : Why.NOT_COPIED, Optional.empty()));
+                replicas.add(new Replica(name, broker, Optional.empty(), Optional.empty(), withoutFolder(broker, partition, any),
+                    Optional.empty()));
             }
         }
         replicas.sort(Comparator.comparingInt(Replica::broker));

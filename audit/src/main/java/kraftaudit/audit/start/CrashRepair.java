@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
@@ -29,6 +30,7 @@ final class CrashRepair {
     private final List<ShortLeader> atStake;
     private final StartOrder order;
     private final List<ShortLeader> toCopy;
+    private final Map<Disk, Map<String, List<PartitionFolder>>> byName = new HashMap<>();
 
     CrashRepair(Analysis analysis, QuorumAtEnd quorum, List<ShortLeader> atStake) {
         this.analysis = analysis;
@@ -128,8 +130,19 @@ final class CrashRepair {
             DiskCommands::task);
     }
 
-    private static String unchanged(Replica replica) {
-        Optional<PartitionFolder.Tail> tail = replica.folder().flatMap(PartitionFolder::tail);
+    /** A replica without a folder can have one of an earlier topic in its place, which is moved aside like a short one. */
+    private Optional<PartitionFolder> namesake(Replica replica) {
+        return analysis.replicas().node(replica.broker()).orElseThrow().node().disks().stream()
+            .flatMap(disk -> byName.computeIfAbsent(disk, CrashRepair::foldersByName).getOrDefault(replica.partition(), List.of())
+                .stream()).findFirst();
+    }
+
+    private static Map<String, List<PartitionFolder>> foldersByName(Disk disk) {
+        return disk.contents().folders().stream().collect(Collectors.groupingBy(folder -> folder.file().ownName()));
+    }
+
+    private String unchanged(Replica replica) {
+        Optional<PartitionFolder.Tail> tail = replica.folder().or(() -> namesake(replica)).flatMap(PartitionFolder::tail);
         return Task.call("must_end_at", replica.partition(), tail.map(PartitionFolder.Tail::name).orElse(""),
             tail.map(PartitionFolder.Tail::length).orElse(0L));
     }

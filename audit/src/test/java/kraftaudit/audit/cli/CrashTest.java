@@ -65,6 +65,15 @@ class CrashTest {
         assertInOrder(said, "On broker 13: Save the unused folders", "Start nodes");
     }
 
+    /** The disk of broker 13 is from before the topic was created again. Real Kafka elected it, with an empty log. */
+    @Test
+    void aRestoredDiskGetsTheTopicsThatItHasMissed(@TempDir Path folder) throws IOException {
+        String capture = Captures.folder("restored-before-topic").toString();
+        Ran.run("partitions", "--output", folder.resolve("fix").toString(), capture);
+        String script = Files.readString(folder.resolve("fix/fix.sh"));
+        assertInOrder(script, "must_end_at scratch-0 00000000000000000000.log 13918", "replace_replica scratch-0");
+    }
+
     @Test
     void onlyTheNamedNodesAreTakenForStopped() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
