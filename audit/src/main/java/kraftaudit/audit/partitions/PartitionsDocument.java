@@ -34,7 +34,7 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
         "log_end", "high_watermark", "best", "at_next_start", "discard_from", "lost_at_least", "lost_at_most", "why", "exact",
         "lost_from", "lost_until", "log_directory");
 
-    /** @param offline the last resort for offline partitions, if their last leader cannot come back */
+    /** @param offline the steps that give offline partitions a leader */
     public record ClusterPartitions(String clusterId, List<NodeEntry> nodes, List<ProblemEntry> problems,
         List<Problem.Step> offline, List<ReplicaEntry> replicas, List<String> limits) {
     }

@@ -75,7 +75,7 @@ public final class PartitionsText {
         if (!details && troubled.size() > SHOWN) {
             page.blank().line(0, 2, Names.number(troubled.size() - SHOWN) + " more are in trouble. --details lists all.");
         }
-        List<Problem.Step> lastResort = LeaderAdvice.of(analysis, troubled.stream()
+        List<Problem.Step> lastResort = LeaderAdvice.lastResort(analysis, troubled.stream()
             .filter(one -> one.partition().filter(shutDown::contains).isEmpty()).toList());
         if (!lastResort.isEmpty() && details) {
             page.heading("Instead of the plan, if a broker cannot come back");

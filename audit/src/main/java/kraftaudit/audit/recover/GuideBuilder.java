@@ -109,12 +109,22 @@ final class GuideBuilder {
         List<Part> parts = new ArrayList<>(List.of(words(step.text())));
         int settings = action.type().hasSettings() ? action.commands().size() : 0;
         if (settings > 0) {
-            parts.add(part(Kind.SETTINGS, step.commands().subList(0, settings)));
+            parts.addAll(parts(action, Kind.SETTINGS, step.commands().subList(0, settings)));
         }
         if (step.commands().size() > settings) {
-            parts.add(part(Kind.COMMANDS, step.commands().subList(settings, step.commands().size())));
+            parts.addAll(parts(action, Kind.COMMANDS, step.commands().subList(settings, step.commands().size())));
         }
         return new Guide.Step(step.number(), step.text().split("(?<=\\.) ", 2)[0].replaceFirst("\\.$", ""), step.nodes(), parts);
+    }
+
+    /** A new voter gets settings and a log of its own, so each of those parts names its node. */
+    private List<Part> parts(Action action, Kind kind, List<String> lines) {
+        boolean setsUp = action.type() == Action.Type.CHANGE_SETTING || action.type() == Action.Type.PLACE_RECOVERED_LOG;
+        List<Integer> voters = recovery.voters().stream().map(voter -> voter.voter().id()).toList();
+        if (!setsUp || action.nodes().isEmpty() || !voters.containsAll(action.nodes())) {
+            return List.of(part(kind, lines));
+        }
+        return action.nodes().stream().map(node -> new Part(kind, OptionalInt.of(node), String.join("\n", lines))).toList();
     }
 
     private List<Part> back() {

@@ -1,6 +1,8 @@
 package kraftaudit.audit.recover;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,7 +48,12 @@ public final class PlanText {
     private void step(Guide.Step step) {
         String number = step.number() + ". ";
         String indent = " ".repeat(number.length());
+        Set<String> printed = new HashSet<>();
         for (Guide.Part part : step.parts()) {
+            // The words of the step name its nodes, so a command that is the same on each of them stands once.
+            if (!printed.add(part.text())) {
+                continue;
+            }
             if (part.kind() == Guide.Kind.WORDS) {
                 wrap(number, escaped(part.text()));
             } else if (part.kind() == Guide.Kind.COMMANDS && part.text().matches("[^`\\n]*")) {

@@ -24,11 +24,25 @@ public final class LeaderAdvice {
     private LeaderAdvice() {
     }
 
-    /**
-     * The last resort for offline partitions whose last leader cannot come back. It is not part of the plan, which starts that
-     * broker.
-     */
+    /** For each broker that offline partitions wait for: its start, and then the {@link #lastResort}. */
     public static List<Step> of(Analysis analysis, List<Outlook> partitions) {
+        List<Step> steps = new ArrayList<>();
+        byAwaitedBroker(analysis, partitions).forEach((broker, offline) -> {
+            steps.add(new Step("Start broker " + broker + " with its data, but only when the plan says so. It was in sync for "
+                + Problem.some(offline.stream().map(Outlook::name)) + ", and Kafka elects it by itself.", ""));
+            steps.addAll(Step.of(without(analysis, broker, offline)));
+        });
+        return steps;
+    }
+
+    /** For offline partitions whose last leader cannot come back. It is not part of the plan, which starts that broker. */
+    public static List<Step> lastResort(Analysis analysis, List<Outlook> partitions) {
+        List<Action> actions = new ArrayList<>();
+        byAwaitedBroker(analysis, partitions).forEach((broker, offline) -> actions.addAll(without(analysis, broker, offline)));
+        return Step.of(actions);
+    }
+
+    private static Map<Integer, List<Outlook>> byAwaitedBroker(Analysis analysis, List<Outlook> partitions) {
         Map<Integer, List<Outlook>> byCandidate = new TreeMap<>();
         for (Outlook outlook : partitions) {
             if (outlook.isOffline()) {
@@ -37,10 +51,7 @@ public final class LeaderAdvice {
                     .ifPresent(id -> byCandidate.computeIfAbsent(id, key -> new ArrayList<>()).add(outlook));
             }
         }
-        List<Action> actions = new ArrayList<>();
-        byCandidate.forEach((broker, offline) -> actions.addAll(without(analysis, broker, offline, "Only if broker " + broker
-            + " cannot come back, and at the cost of what only it holds: ")));
-        return Step.of(actions);
+        return byCandidate;
     }
 
     /** The best folder that could lead in place of a broker's. */
@@ -50,7 +61,8 @@ public final class LeaderAdvice {
     }
 
     /** Elects the best of the other replicas while a broker is down; no steps if there is none. */
-    private static List<Action> without(Analysis analysis, int broker, List<Outlook> partitions, String condition) {
+    private static List<Action> without(Analysis analysis, int broker, List<Outlook> partitions) {
+        String condition = "Only if broker " + broker + " cannot come back, and at the cost of what only it holds: ";
         Set<Integer> online = online(analysis);
         Map<Entity, List<Integer>> orders = new LinkedHashMap<>();
         for (Outlook outlook : partitions) {

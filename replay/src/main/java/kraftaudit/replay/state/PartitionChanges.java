@@ -2,6 +2,7 @@ package kraftaudit.replay.state;
 
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.RandomAccess;
 
@@ -25,6 +26,28 @@ public final class PartitionChanges extends AbstractList<PartitionChange> implem
         makeRoom();
         whole[size++] = Objects.requireNonNull(change);
         return true;
+    }
+
+    @Override
+    public void add(int index, PartitionChange change) {
+        Objects.checkIndex(index, size + 1);
+        add(change);
+        Collections.rotate(subList(index, size), 1);
+    }
+
+    @Override
+    public PartitionChange set(int index, PartitionChange change) {
+        PartitionChange former = get(index);
+        whole[index] = Objects.requireNonNull(change);
+        return former;
+    }
+
+    @Override
+    public PartitionChange remove(int index) {
+        PartitionChange removed = get(index);
+        Collections.rotate(subList(index, size), -1);
+        whole[--size] = null;
+        return removed;
     }
 
     /** Adds a change that the caller has to fill in. */

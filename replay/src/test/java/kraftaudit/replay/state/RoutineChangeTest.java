@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -20,6 +21,7 @@ import kraftaudit.replay.cluster.ClusterWalk;
 import kraftaudit.replay.cluster.Observer;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.HealthObserver;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +39,27 @@ class RoutineChangeTest {
         assertEquals(thorough, told(history, uncapped, fold -> { }));
         assertEquals(uncapped.isEmpty(), routine > 500, routine + " routine changes were not built whole");
         assertEquals(thorough, told(history, uncapped, StateFold::useSecondThread));
+    }
+
+    @Test
+    void anObserverCanSortAndEditItsListLikeAnyOther() throws IOException {
+        CaptureHistory history = Replayed.nodes(ReplayOptions.NONE, new RandomChurn(1).node(RandomChurn.Copy.WHOLE));
+        List<Integer> sizes = new ArrayList<>();
+        Observer editor = (decision, state) -> {
+            List<PartitionChange> plain = new ArrayList<>(decision.partitions());
+            sizes.add(plain.size());
+            for (List<PartitionChange> changes : List.of(plain, decision.partitions())) {
+                changes.sort(Comparator.comparingLong(change -> -change.at().offset()));
+                changes.removeIf(change -> change.at().offset() % 3 == 0);
+                changes.addAll(0, List.copyOf(changes));
+            }
+            assertEquals(plain, decision.partitions());
+        };
+        Branch branch = history.main().orElseThrow();
+        try (StateFold fold = new StateFold(history, branch, Schemas.builtIn(), Replayed.profile())) {
+            ClusterWalk.along(history, branch, fold, List.of(editor), any -> false);
+        }
+        assertTrue(sizes.stream().anyMatch(size -> size > 2), "hardly a test");
     }
 
     private List<String> told(CaptureHistory history, Map<Integer, Long> uncapped, Consumer<StateFold> way) throws IOException {
