@@ -57,6 +57,11 @@ final class PublicApi {
             lines.add("open, to implement: " + Stream.of(type.getMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers())).map(Method::getName).sorted().toList());
         }
+        if (type.isEnum()) {
+            // One line for all of them, because one more constant breaks a switch that has no default.
+            lines.add("constants: " + Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName).sorted()
+                .toList());
+        }
         Stream.of(type.getDeclaredConstructors()).filter(PublicApi::isVisible).forEach(made -> lines.add("new" + call(made)));
         members(type, lines);
         return lines;

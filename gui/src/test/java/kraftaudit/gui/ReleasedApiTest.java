@@ -35,7 +35,7 @@ class ReleasedApiTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
 
     @ParameterizedTest
-    @ValueSource(strings = {"api-153ded17.txt", "api-eb36761c.txt", "api-forwarded-2e0bd51.txt"})
+    @ValueSource(strings = {"api-d8f5ca48.txt", "api-153ded17.txt", "api-eb36761c.txt", "api-forwarded-2e0bd51.txt"})
     void everyPublicMemberIsStillThere(String baseline) throws Exception {
         StringBuilder modules = new StringBuilder();
         for (String module : List.of("reader", "replay", "audit", "gui")) {
@@ -58,6 +58,13 @@ class ReleasedApiTest {
         assertEquals(List.of(), gone, "released, and now gone or changed");
     }
 
+    @Test
+    void theBaselineFixesTheConstantsOfAnEnum() throws Exception {
+        String constants = "constants: [IRREGULAR, NOTE, VIOLATION]";
+        assertTrue(PublicApi.of("kraftaudit.audit.Severity").contains(constants));
+        assertTrue(Files.readAllLines(RELEASED.resolve("api-d8f5ca48.txt")).contains("  " + constants));
+    }
+
     /** Every public type of such a package is frozen by the next release. Export a new package {@code to} our own modules. */
     @Test
     void noFurtherPackageIsExportedToEveryone() throws Exception {
@@ -68,7 +75,7 @@ class ReleasedApiTest {
                 .forEach(export -> exported.add(export.group(1)));
         }
         assertTrue(exported.contains("kraftaudit"));
-        Files.readAllLines(RELEASED.resolve("api-153ded17.txt")).stream().filter(line -> !line.startsWith(" "))
+        Files.readAllLines(RELEASED.resolve("api-d8f5ca48.txt")).stream().filter(line -> !line.startsWith(" "))
             .forEach(type -> exported.remove(type.substring(0, type.lastIndexOf('.'))));
         assertEquals(Set.of(), exported, "newly exported to everyone");
     }

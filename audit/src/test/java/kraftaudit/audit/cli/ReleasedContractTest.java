@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,6 +23,8 @@ import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts and stored files of earlier releases keep working. Those releases wrote the files in {@code released}. */
 class ReleasedContractTest {
@@ -40,6 +43,7 @@ class ReleasedContractTest {
         List<String> released = new ArrayList<>(Files.readAllLines(RELEASED.resolve("contract-eb36761c.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("fields-only-2e0bd51.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-153ded17.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-d8f5ca48.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -77,6 +81,28 @@ class ReleasedContractTest {
     }
 
     @Test
+    void theNotesOnSpaceAndOwnersOpen() throws Exception {
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            Capture capture = CaptureFinder.findGiven(archives.given(List.of(RELEASED.resolve("collect-d8f5ca48.tar.xz"))));
+            DirectoryScan scan = Pipe.load(capture, Pipe.Settings.defaults(), Pipe.Progress.NONE).clusters().get(0).copies()
+                .get(0).scan();
+            assertEquals(List.of(), scan.copyNotes().orElseThrow().oddities());
+        }
+        // The archive has the line "space 12288 12288 0", in units of 1024 bytes.
+        assertTrue(Ran.run("disk", stored("collect-d8f5ca48.tar.xz")).flat().contains("0 bytes of 13 MB"));
+    }
+
+    @Test
+    void aStoredCaseFolderIsVerifiedAgainstItsEvidence() throws Exception {
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            String stored = archives.unpack(RELEASED.resolve("case-d8f5ca48.tar.gz")).path().toString();
+            Ran same = Ran.run("verify", stored, SAMPLE.toString());
+            assertEquals(0, same.code(), same.out() + same.err());
+            assertEquals(1, Ran.run("verify", stored, SAMPLE.resolve("node3").toString()).code());
+        }
+    }
+
+    @Test
     void theOutputOfRecoverOpens() throws Exception {
         Ran voters = Ran.run("voters", "--at", "end", "--format", "csv", stored("recover-1.tar.gz"));
         assertEquals("", voters.err());
@@ -84,16 +110,19 @@ class ReleasedContractTest {
     }
 
     /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
-    @Test
-    void aCaseFolderKeepsItsNames() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz"})
+    void aCaseFolderKeepsItsNames(String archive) throws Exception {
         Path today = folder.resolve("case");
         Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
-            Path stored = archives.unpack(RELEASED.resolve("case-1.tar.gz")).path();
+            Path stored = archives.unpack(RELEASED.resolve(archive)).path();
             for (String line : Files.readAllLines(stored.resolve("manifest.sha256"))) {
                 String name = line.substring(line.lastIndexOf(' ') + 1);
                 Set<String> gone = names(stored.resolve(name));
                 gone.removeAll(names(today.resolve(name)));
+                // That list has the jars of the build, and tests may run without any.
+                gone.removeIf(field -> field.startsWith("$.tool.build[]"));
                 assertEquals(Set.of(), gone, name);
             }
         }
