@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Shape;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,7 +45,7 @@ final class CollectCommand implements Callable<Integer> {
         }
         try (InputStream in = CollectCommand.class.getResourceAsStream("collect.sh")) {
             spec.commandLine().getOut().print(new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                .replace("@KEYS@", String.join(" ", ServerSettings.KEYS)));
+                .replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS)));
         }
         return ExitCode.NOTHING;
     }

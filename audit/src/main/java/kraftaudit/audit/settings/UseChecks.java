@@ -2,9 +2,11 @@ package kraftaudit.audit.settings;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
+import kraftaudit.reader.settings.Shape;
 
 /** Values that KafkaConfig accepts, and with which a part of the node then fails to start. The start campaign tries each. */
 final class UseChecks {
@@ -53,10 +55,10 @@ final class UseChecks {
 
     private static void superUsers(Values values) throws Stop {
         if (values.text(AUTHORIZER).orElse("").endsWith(".StandardAuthorizer") && values.settings().has("super.users")) {
-            for (String user : values.written("super.users").split(";")) {
-                require(user.isBlank() || user.contains(":"), "super.users",
-                    "super.users has " + Values.shown(user.trim()) + ", but each entry must have the form User:name");
-            }
+            String users = values.written("super.users");
+            boolean hasTypes = Stream.of(users.split(";")).allMatch(user -> user.isBlank() || user.contains(":"));
+            require(hasTypes || users.equals(Shape.WITHHELD), "super.users",
+                "super.users has an entry without a type, but each must have the form User:name");
         }
     }
 

@@ -9,6 +9,7 @@ import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definition.Type;
+import kraftaudit.reader.settings.Shape;
 
 /** Each setting on its own, against the type and the limits of its definition. */
 final class ValueChecks {
@@ -38,8 +39,11 @@ final class ValueChecks {
         String value = values.written(key);
         Optional<String> fault = fault(definition, value);
         if (fault.isPresent()) {
-            String cause = Values.isCut(value) ? " (Kafka takes the whole rest of the line as the value)" : "";
+            String cause = Shape.isWithheld(value) ? " (quotes and a comment on the same line count as a part of the value)" : "";
             throw Values.wrong(key, key + " is " + Values.shown(value) + ", " + fault.get() + cause);
+        }
+        if (Shape.isWithheld(value)) {
+            throw Values.doubt(Doubt.Kind.NOT_CHECKED, key);
         }
         if (values.settings().value(key).isEmpty()) {
             throw Values.doubt(Doubt.Kind.PROVIDER, "");

@@ -1,7 +1,6 @@
 package kraftaudit.audit.settings;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,17 +9,15 @@ import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;
+import kraftaudit.reader.settings.Shape;
 
 /** The settings of a node as one release reads them, with that release's defaults. */
 final class Values {
-    private static final String SHOWN = "[\\w.,:/@%#+() \\[\\]\"'-]{1,80}";
+    private static final int LONGEST_SHOWN = 80;
     /** Keys that are always taken from a text log, unless it prints null for them. */
     private static final List<String> NULL_IN_DUMP = List.of(Listener.ADVERTISED, Listener.BETWEEN_BROKERS, "log.dirs");
 
-    /** What the reader leaves of a comment, and of any other text that it drops from the end of a value. */
-    private static final String COMMENT = "# (more)";
-    private static final String MORE = "(more)";
-    /** Kafka looks up each word of these, so a second setting in one is never accepted. */
+    /** Kafka looks up each word of these, so it accepts none that was withheld. */
     private static final List<String> NAMES = List.of(Listener.BETWEEN_BROKERS, Listener.BROKER_PROTOCOL, Listener.PROTOCOLS,
         Listener.CONTROLLER_NAMES, "early.start.listeners", "metrics.recording.level", "sasl.mechanism.inter.broker.protocol");
 
@@ -76,29 +73,12 @@ final class Values {
         }
     }
 
-    /** A malformed line can have anything in its value, such as the next setting. */
+    /** A value, or a part of one, for a sentence. The reader has already withheld what does not fit its key. */
     static String shown(String value) {
         if (value.isEmpty()) {
             return "empty";
         }
-        if (!isCut(value)) {
-            return plain(value);
-        }
-        boolean isComment = value.toLowerCase(Locale.ROOT).endsWith(COMMENT);
-        String kept = value.substring(0, value.length() - (isComment ? COMMENT : MORE).length()).trim();
-        if (kept.isEmpty()) {
-            return isComment ? "a comment" : "a text with a second setting in it";
-        }
-        return plain(kept) + " followed by " + (isComment ? "a comment" : "more text");
-    }
-
-    private static String plain(String value) {
-        return value.matches(SHOWN) ? value : "a text that is not shown here";
-    }
-
-    /** The names of listeners are in upper case by the time they are shown. */
-    static boolean isCut(String value) {
-        return value.toLowerCase(Locale.ROOT).endsWith(MORE);
+        return Shape.isWithheld(value) || value.length() > LONGEST_SHOWN ? "a text that is not shown here" : value;
     }
 
     ServerSettings settings() {
@@ -160,12 +140,11 @@ final class Values {
         return Optional.of(whole(key, value));
     }
 
-    /** The reader drops a comment behind a value. An address with one is malformed, but other lists can go on after it. */
+    /** An address or a name that was withheld is malformed. Kafka may accept any other such value. */
     String whole(String key, String value) throws Stop {
         boolean isAddress = List.of(Listener.BOUND, Listener.ADVERTISED).contains(key)
             || key.startsWith("controller.quorum.") && behaves(Behaviour.MATCHES_WHOLE_ADDRESSES);
-        boolean isUnknownName = NAMES.contains(key) && !value.endsWith(COMMENT);
-        if (isCut(value) && !isAddress && !isUnknownName) {
+        if (Shape.isWithheld(value) && !isAddress && !NAMES.contains(key)) {
             throw doubt(Doubt.Kind.NOT_CHECKED, key.startsWith("listener.name.") ? "a setting of one listener" : key);
         }
         return value;

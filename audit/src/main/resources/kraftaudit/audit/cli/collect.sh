@@ -5,7 +5,7 @@
 # LOG_DIRECTORY is each of log.dirs and metadata.log.dir in the settings of the node, or a folder that holds them. Of partition
 # folders it takes a listing, two small files and the timestamps of segments, and no message. It also notes free space, owners
 # and modes. Name the node's server.properties too, unless it lies in or beside a log directory: only harmless keys are taken
-# from it.
+# from it, and their values only if they fit the key.
 # Text logs are only taken when asked for: "--logs FOLDER", before the log directories, adds server.log and its relatives with
 # their rotations, but never the request log, which can hold credentials.
 # Writes nothing on the node, and needs only sh and coreutils or BusyBox: many images have no tar.
@@ -299,53 +299,52 @@ partitions() {
     echo end
 }
 
-# is_attribute TEXT: whether it ends with what stands before an equals sign in a distinguished name
-is_attribute() {
-    case $1 in *[:,+]*) ;; *) return 1 ;; esac
-    case $(printf '%s' "${1##*[:,+]}" | tr -d ' \t\\' | tr a-z A-Z) in
-        CN | OU | O | L | ST | S | C | DC | UID | STREET | E | EMAILADDRESS | SERIALNUMBER | SURNAME | GIVENNAME | T) ;;
-        OID.*[!0-9.]* | [0-9]*[!0-9.]*) return 1 ;;
-        OID.[0-9]* | [0-9]*) ;;
-        *) return 1 ;;
+# fits KEY VALUE: whether the whole value has the shape of its key. Ends with 2 for a key that is not harmless.
+fits() {
+    text=$2
+    case $1 in
+        @SHAPES@
+        *) return 2 ;;
     esac
+    rest=$(printf '%s' "$text" | tr -d '\\' | tr 'A-Z\t\f' 'a-z  ')
+    while [ -n "$rest" ]; do
+        entry=$rest
+        [ -z "$separators" ] || entry=${rest%%[$separators]*}
+        rest=${rest#"$entry"}
+        rest=${rest#?} entry=${entry#"${entry%%[! ]*}"}
+        entry=${entry%"${entry##*[! ]}"}
+        [ -n "$entry" ] || continue
+        for pattern; do
+            [ "$(expr "x$entry" : "\(x\)$pattern\$")" != x ] || continue 2
+        done
+        return 1
+    done
 }
 
 # setting LINE: for Kafka, a comment or a second setting on the same line is a part of the value. Either can hold a password.
-# No harmless value has an equals sign, except for the distinguished names among the super users.
 setting() {
     key=${1%%[!a-z0-9.]*}
     value=${1#"$key"}
     value=${value#"${value%%[!$blank]*}"}
-    value=${value#[=:]}
-    start=${1%"$value"} kept= mark=
-    case $value in
-        '#'*) value= mark=' # (more)' ;;
-        *[$blank]'#'*) value=${value%%[$blank]'#'*} mark=' # (more)' ;;
-    esac
-    # A blank or a colon can take the place of the equals sign.
-    for family in ssl. sasl. listener.name. delegation. password. zookeeper.ssl.; do
-        case $value in *[$blank]"$family"*) value=${value%%[$blank]"$family"*} mark=' (more)' ;; esac
+    value=${value#[=:]} kept= probe=
+    start=${1%"$value"}
+    # What a config provider fills in is unknown, and its name is left out.
+    while case $value in *'${'*'}'*) ;; *) false ;; esac; do
+        before=${value%%'${'*}
+        kept=$kept$before'${}' probe=${probe}${before}0 value=${value#*'${'}
+        value=${value#*\}}
     done
-    while [ "$value" != "${value#*=}" ]; do
-        before=${value%%=*}
-        if [ "$key" = super.users ] && is_attribute "$before"; then
-            kept=$kept$before= value=${value#*=}
-        else
-            value=$kept${before%"${before##*[!$blank]}"} kept= mark=' (more)'
-            value=${value%"${value##*[$blank,;:{]}"}
-            break
-        fi
-    done
-    # These addresses have no scheme, so a user and a password would stand at their start.
-    case $key=$value in zookeeper.connect=*@*) value=@${value##*@} ;; esac
-    printf '%s\n' "$start$kept$value$mark"
+    kept=$kept$value
+    if ! fits "$key" "$probe$value"; then
+        case $kept in *'${'* | *'{{'*) kept='${}' ;; *) kept='(not shown)' ;; esac
+    fi
+    printf '%s\n' "$start$kept"
 }
 
 # harmless: the lines of server.properties with harmless keys. An odd number of backslashes at the end continues a line.
 harmless() {
     # The number tells a reader which list of keys the file was filtered with.
     echo '# kraft-audit collect: settings 2'
-    keys=' @KEYS@ '
     continued=
     cr=$(printf '\r') blank=$(printf ' \t\f')
     # The empty line at the end completes a last line that ends with a backslash.
@@ -355,7 +354,7 @@ harmless() {
         if [ -z "$continued" ]; then
             case $line in '' | '#'* | '!'*) continue ;; esac
             whole=
-            case $keys in *" ${line%%[!a-z0-9.]*} "*) keep=yes ;; *) keep= ;; esac
+            if fits "${line%%[!a-z0-9.]*}" ''; then keep=yes; else keep=; fi
             case ${line#"${line%%[!a-z0-9.]*}"} in [A-Z_\\-]*) keep= ;; esac
         elif [ -n "$keep" ]; then
             # A backslash that was left at the end of a line must not bring the next setting along.
@@ -364,11 +363,6 @@ harmless() {
                 [a-z]*.*) case ${line#"${line%%[=:$blank]*}"} in '' | :[0-9]*) ;; *) keep= && setting "$whole(next-line)" ;; esac ;;
             esac
         fi
-        while :; do
-            case $line in *://*@*) ;; *) break ;; esac
-            head=${line%%@*}
-            case $head in *://*) line="${head%://*}://(user)${line#*@}" ;; *) break ;; esac
-        done
         ends=${line##*[!\\]}
         if [ $((${#ends} % 2)) = 1 ]; then
             continued=yes whole=$whole${line%?}
@@ -449,7 +443,7 @@ collect() {
         echo "usage: kraft-audit collect | ssh NODE sh -s -- [--logs FOLDER] LOG_DIRECTORY... >NODE.tar" >&2
         return 2
     fi
-    for tool in cat date head ls od tr uname wc; do
+    for tool in cat date head expr ls od tr uname wc; do
         command -v "$tool" >/dev/null || { echo "kraft-audit collect: this node has no $tool" >&2; return 1; }
     done
     export LC_ALL=C

@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kraftaudit.reader.settings.Shape;
 
 /**
  * What the settings of a node say about harmless keys. Other keys are not kept.
@@ -55,6 +56,7 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         SettingsText text = SettingsText.read(file);
         SortedMap<String, String> kept = new TreeMap<>(text.settings());
         kept.keySet().removeIf(key -> !HarmlessKeys.contains(key));
+        kept.replaceAll(Shape::kept);
         boolean earlier = collected && text.form() == Form.FILE;
         return new ServerSettings(kept, earlier ? Form.COLLECTED_EARLIER : text.form());
     }
@@ -88,9 +90,9 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         return Optional.ofNullable(values.get(key)).filter(value -> !value.contains("${") && !value.contains("{{"));
     }
 
-    /** Also empty if the end of the value was dropped, because it could hold a secret. */
+    /** Also empty if the value was withheld, because it does not fit its key and so could hold a secret. */
     public Optional<String> wholeValue(String key) {
-        return value(key).filter(value -> !value.endsWith(RestOfLine.MORE));
+        return value(key).filter(value -> !Shape.isWithheld(value));
     }
 
     /** The parts between commas. */
@@ -141,7 +143,7 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
     public List<String> directories() {
         List<String> data = list(has("log.dirs") ? "log.dirs" : "log.dir");
         boolean unresolved = Stream.of("metadata.log.dir", "log.dirs").anyMatch(key -> has(key) && value(key).isEmpty())
-            || Stream.concat(list("metadata.log.dir").stream(), data.stream()).anyMatch(RestOfLine::hidesText);
+            || Stream.concat(list("metadata.log.dir").stream(), data.stream()).anyMatch(Shape::isWithheld);
         return unresolved ? List.of() : Stream.concat(list("metadata.log.dir").stream(), data.stream())
             .map(path -> path.replaceFirst("(?<=.)/$", "")).distinct().toList();
     }

@@ -23,7 +23,6 @@ record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
     /** A line that begins with the name of a setting. A host name is followed by a port instead. */
     private static final Pattern SETTING = Pattern.compile("[ \\t\\f]*([a-z][\\w-]*(?:\\.[\\w-]+)+)[ \\t]*(?:=|:(?![0-9])| "
         + "\\S).*");
-    private static final Pattern USER_IN_URL = Pattern.compile("://[^,]*@");
 
     static SettingsText read(SmallFile file) throws SmallFile.Refused {
         boolean marked = ByteOrderMark.of(file.bytes()).isPresent();
@@ -36,11 +35,6 @@ record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
         // The images write the variables over what the file says.
         Map<String, String> variables = ImageVariables.settings(text);
         settings.putAll(variables);
-        // The @ stays, because Kafka refuses an address that has one.
-        settings.replaceAll((key, value) -> USER_IN_URL.matcher(value).replaceAll("://@").trim());
-        settings.replaceAll(RestOfLine::dropped);
-        // Only now: an @ in the rest of the line can be a part of a password.
-        settings.computeIfPresent("zookeeper.connect", (key, value) -> value.substring(Math.max(0, value.lastIndexOf('@'))));
         if (variables.keySet().stream().anyMatch(HarmlessKeys::contains)) {
             return new SettingsText(settings, ServerSettings.Form.VARIABLES);
         }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Shape;
 
 /** Takes the harmless keys from the dumps of settings in one file. */
 final class SettingsDumps {
@@ -40,7 +41,7 @@ final class SettingsDumps {
             String key = equals < 0 ? "" : line.substring(0, equals).strip();
             String value = KEYS.contains(key) ? line.substring(equals + EQUALS.length()).strip() : "null";
             if (!value.equals("null")) {
-                kept.putIfAbsent(key.intern(), asProperty(value).intern());
+                kept.putIfAbsent(key.intern(), Shape.kept(key, asProperty(value)).intern());
             }
         }
         lastDump = dump;
