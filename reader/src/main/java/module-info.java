@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // The modules that it exports to are compiled later.
 module kraftaudit.reader {
     requires transitive com.fasterxml.jackson.databind;
+    requires org.apache.commons.csv;
 
     exports kraftaudit.reader;
     exports kraftaudit.reader.batch;

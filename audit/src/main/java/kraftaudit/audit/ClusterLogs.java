@@ -23,7 +23,8 @@ final class ClusterLogs {
         List<NodeLog> nodes = logs.nodes().stream().filter(log -> owner(log, all).filter(one -> one == cluster).isPresent())
             .toList();
         return new TextLogs(nodes, logs.files().stream()
-            .filter(file -> all.size() == 1 || nodes.stream().anyMatch(log -> log.files().contains(file.name()))).toList());
+            .filter(file -> all.size() == 1 || file.hasMuchUnread()
+                || nodes.stream().anyMatch(log -> log.files().contains(file.name()))).toList());
     }
 
     /**

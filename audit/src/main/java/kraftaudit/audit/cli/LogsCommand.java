@@ -12,8 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.logs.ChosenLogs;
+import kraftaudit.audit.logs.Explanation;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.logs.LogsDocument;
 import kraftaudit.audit.logs.LogsText;
@@ -25,6 +27,7 @@ import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.replay.catalogue.Catalogue;
+import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.TextLogs;
 import picocli.CommandLine.Command;
@@ -70,6 +73,8 @@ final class LogsCommand extends CaptureCommand {
             + "irregular, and earlier trouble is a note")
     private AuditCommand.FailOn failOn;
 
+    private List<KnownMessage> pasted = List.of();
+
     @Override
     public List<String> columns() {
         return LogsDocument.COLUMNS;
@@ -100,7 +105,14 @@ final class LogsCommand extends CaptureCommand {
     @Override
     int run(Pipe.Settings settings) throws Exception {
         try (Archives archives = input().archives()) {
-            Capture found = CaptureFinder.findWithTextLogs(archives.given(input().paths()));
+            Capture found;
+            try {
+                found = CaptureFinder.findWithTextLogs(archives.given(input().paths()));
+            } catch (ArchiveRefused noLog) {
+                return explain(archives.pasted().filter(Explanation::isMessage)
+                    .filter(text -> format.format() == FormatOption.Format.TEXT).orElseThrow(() -> noLog));
+            }
+            pasted = archives.pasted().map(Explanation::find).orElse(List.of());
             if (found.textLogs().isEmpty()) {
                 throw new NothingFound(input().paths().stream().map(path -> path + ": no text log in it; Kafka writes server.log "
                     + "to the folder logs of its installation, or to standard output in a container").toList());
@@ -111,6 +123,15 @@ final class LogsCommand extends CaptureCommand {
         }
     }
 
+    /** Lines without a time or a level are no log, but they can still be looked up. */
+    private int explain(String text) {
+        List<KnownMessage> known = Explanation.find(text);
+        Page page = new Page(output().style());
+        Explanation.write(page, text, known);
+        print(page.toString());
+        return known.isEmpty() ? ExitCode.INPUT : ExitCode.NOTHING;
+    }
+
     @Override
     int answer(CaptureInput capture) throws WrongUsage {
         TextLogs logs = capture.textLogs();
@@ -119,14 +140,14 @@ final class LogsCommand extends CaptureCommand {
             wantedKinds(), topic.map(LogsCommand::glob), principal));
         if (format.format() == FormatOption.Format.TEXT) {
             Page page = new Page(output().style());
-            LogsText.write(page, chosen, details);
+            LogsText.write(page, chosen, details, pasted);
             print(page.toString());
         } else {
             LogsDocument document = LogsDocument.of(chosen);
             print(format.format() == FormatOption.Format.CSV ? document.csv(output().csvRaw()) : Json.write(document));
             tellOfMissing(LogsText.gaps(logs.files()));
         }
-        if (logs.nodes().isEmpty() && logs.files().stream().allMatch(file -> file.lines() == file.notUnderstood())) {
+        if (logs.nodes().isEmpty() && logs.files().stream().allMatch(file -> file.lines() == 0 || file.hasMuchUnread())) {
             return ExitCode.INPUT;
         }
         boolean fails = chosen.trouble().stream().anyMatch(trouble -> failOn.failsOn(trouble.kind().severity()));

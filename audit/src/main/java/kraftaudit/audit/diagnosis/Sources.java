@@ -12,6 +12,7 @@ import kraftaudit.audit.Examined;
 import kraftaudit.audit.Examined.Source;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.disk.Disks;
+import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.words.CoverageWords;
@@ -83,9 +84,7 @@ public final class Sources {
     private Examined textLogs(TextLogs logs) {
         List<Integer> here = logs.nodes().stream().flatMapToInt(log -> log.nodeId().stream()).distinct().sorted().boxed()
             .toList();
-        long cut = logs.files().stream().filter(file -> file.failure().isPresent() || file.overLimit() > 0).count();
-        Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here,
-            cut == 0 ? List.of() : List.of("part of " + English.count(cut, "text log")),
+        Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, LogWords.unread(logs.files()),
             here.containsAll(nodes.all()) ? "" : "each node's server.log");
         List<String> releases = logs.nodes().stream().filter(log -> log.nodeId().isPresent())
             .flatMap(log -> log.release().stream()).distinct().sorted().toList();
@@ -131,7 +130,7 @@ public final class Sources {
     private Examined ofNodes(Source source, List<Integer> all, String role, List<Integer> here, List<String> limits,
         String toAdd) {
         if (here.isEmpty()) {
-            String unused = source == Source.SETTINGS && !limits.isEmpty() ? "; " + String.join("; ", limits) : "";
+            String unused = limits.stream().map(limit -> "; " + limit).collect(Collectors.joining());
             return new Examined(clusterId, source, Extent.NOT_EXAMINED, here, "", source.words() + unused, toAdd);
         }
         List<Integer> absent = all.stream().filter(id -> !here.contains(id)).toList();

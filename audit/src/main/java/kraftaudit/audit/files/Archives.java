@@ -3,6 +3,7 @@ package kraftaudit.audit.files;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -38,6 +39,10 @@ public final class Archives implements AutoCloseable {
 
     /** The PATH that stands for an archive on standard input. */
     private static final Path STANDARD_INPUT = Path.of("-");
+    private static final int LONGEST_PASTE = 1 << 14;
+    private static final int MOST_PASTED_LINES = 40;
+
+    private Optional<String> pasted = Optional.empty();
 
     /** Unpacks to a folder in the system's folder for temporary files. */
     public Archives(ArchiveLimits limits) {
@@ -118,6 +123,7 @@ public final class Archives implements AutoCloseable {
             Path file = emptyFolder().resolve("stdin");
             try {
                 copy(System.in, file);
+                pasted = fewLines(file);
                 if (isTextLog(file)) {
                     known.put(STANDARD_INPUT, file);
                 } else {
@@ -129,6 +135,19 @@ public final class Archives implements AutoCloseable {
             }
         }
         return known.get(STANDARD_INPUT);
+    }
+
+    /** The text on standard input, if that was only a few lines. It is there even if it was refused as an archive. */
+    public Optional<String> pasted() {
+        return pasted;
+    }
+
+    private static Optional<String> fewLines(Path file) throws IOException {
+        if (Files.size(file) > LONGEST_PASTE || isArchive(file)) {
+            return Optional.empty();
+        }
+        return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+            .filter(text -> text.lines().count() <= MOST_PASTED_LINES && text.indexOf(0) < 0);
     }
 
     private static boolean isTextLog(Path file) {

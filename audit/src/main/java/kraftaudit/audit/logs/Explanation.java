@@ -33,13 +33,7 @@ public final class Explanation {
     public static void write(Page page, String text, List<KnownMessage> found) {
         Optional<RootException> root = Pasted.rootException(text);
         boolean causeKnown = found.stream().anyMatch(known -> !known.role().isFatal());
-        for (KnownMessage known : found.stream().limit(MOST).toList()) {
-            page.line(0, 0, known.means()).line(2, 4, "Next: " + known.advice());
-            known.command().ifPresent(command -> page.line(2, 4, "Check it: kraft-audit " + command)
-                .line(2, 4, "Rule " + known.rule().orElseThrow() + " looks for the cause: kraft-audit explain "
-                    + known.rule().orElseThrow()));
-            page.blank();
-        }
+        meanings(page, found);
         if (found.isEmpty()) {
             page.line(0, 0, "kraft-audit does not know this message.").blank();
         }
@@ -50,5 +44,15 @@ public final class Explanation {
         page.line(0, 0, "One line rarely tells the whole story. `kraft-audit logs PATH...` shows how each process ended and what "
             + "it logged before. PATH... are the server.log files, log directories and server.properties of the nodes, "
             + "or copies.");
+    }
+
+    static void meanings(Page page, List<KnownMessage> found) {
+        for (KnownMessage known : found.stream().limit(MOST).toList()) {
+            page.line(0, 0, known.means()).line(2, 4, "Next: " + known.advice());
+            known.command().ifPresent(command -> page.line(2, 4, "Check it: kraft-audit " + command)
+                .line(2, 4, "Rule " + known.rule().orElseThrow() + " looks for the cause: kraft-audit explain "
+                    + known.rule().orElseThrow()));
+            page.blank();
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,7 +33,8 @@ public record LogRow(LogTime first, LogTime last, long count, LogLevel level, St
     /** All rows of a node, in the order of time. */
     public static List<LogRow> of(NodeLog node) {
         List<LogRow> rows = new ArrayList<>();
-        Set<LogLine> stated = new HashSet<>();
+        // An export in JSON can have all entries on one line.
+        Set<Map.Entry<LogLine, LogTime>> stated = new HashSet<>();
         TreeMap<LogTime, KafkaProcess> byStart = new TreeMap<>();
         for (KafkaProcess process : node.processes()) {
             byStart.put(process.first(), process);
@@ -41,11 +43,11 @@ public record LogRow(LogTime first, LogTime last, long count, LogLevel level, St
             }
             process.ending().ifPresent(ending -> {
                 rows.add(end(process, ending));
-                ending.stated().ifPresent(event -> stated.add(event.line()));
+                ending.stated().ifPresent(event -> stated.add(Map.entry(event.line(), event.first())));
             });
         }
         for (LogEvent event : node.events()) {
-            if (!stated.contains(event.line())) {
+            if (!stated.contains(Map.entry(event.line(), event.first()))) {
                 rows.add(event(event, Optional.ofNullable(byStart.floorEntry(event.first())).map(entry -> entry.getValue())));
             }
         }

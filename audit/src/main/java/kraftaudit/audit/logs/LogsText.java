@@ -29,7 +29,27 @@ public final class LogsText {
 
     /** @param details whether to show every row, unfolded */
     public static void write(Page page, ChosenLogs logs, boolean details) {
-        headline(page, logs);
+        write(page, logs, details, List.of());
+    }
+
+    /** @param pasted what {@code explain} finds in the same text, if that is only a few pasted lines */
+    public static void write(Page page, ChosenLogs logs, boolean details, List<KnownMessage> pasted) {
+        if (logs.trouble().isEmpty()) {
+            Explanation.meanings(page, pasted);
+            headline(page, logs);
+        } else {
+            headline(page, logs);
+            Optional<KnownMessage> shown = logs.trouble().get(0).cause().flatMap(LogEvent::known);
+            List<KnownMessage> more = pasted.stream()
+                .filter(known -> !known.role().isFatal() && !shown.equals(Optional.of(known))).toList();
+            if (!more.isEmpty()) {
+                Explanation.meanings(page.blank(), more);
+            }
+        }
+        List<String> unread = LogWords.unread(logs.files());
+        if (!unread.isEmpty()) {
+            page.line(0, 2, "Not examined: " + String.join("; ", unread) + ".");
+        }
         boolean severalClusters = logs.nodes().stream().flatMap(node -> node.log().clusterId().stream()).distinct().count() > 1;
         for (ChosenLogs.Node node : logs.nodes()) {
             node(page, node, details, logs.filtered(), severalClusters);
@@ -42,8 +62,13 @@ public final class LogsText {
         if (logs.trouble().isEmpty()) {
             long errors = logs.nodes().stream().flatMap(node -> node.rows().stream()).flatMap(row -> row.event().stream())
                 .filter(event -> event.role().compareTo(Role.TROUBLE) >= 0).map(LogEvent::kind).distinct().count();
-            page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : "") + "these logs."
-                + (errors == 0 ? "" : " They report other trouble, which is listed below."));
+            if (logs.nodes().isEmpty() && logs.files().stream().allMatch(TextLogs.FileRead::hasMuchUnread)) {
+                page.line(0, 0, "These files look like text logs, but their form was not understood.");
+                return;
+            }
+            String part = LogWords.unread(logs.files()).isEmpty() ? "" : "what could be read of ";
+            page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : part)
+                + "these logs." + (errors == 0 ? "" : " They report other trouble, which is listed below."));
             return;
         }
         LogTrouble first = logs.trouble().get(0);
@@ -142,6 +167,10 @@ public final class LogsText {
         for (TextLogs.FileRead file : files) {
             file.failure().ifPresent(failure -> sentences.add(file.name() + " could not be read after line " + file.lines() + ": "
                 + failure + "."));
+            if (file.hasMuchUnread()) {
+                sentences.add("Much of " + file.name() + " is in no known layout of Kafka's logs. Give server.log itself, or "
+                    + "export the lines whole, each with Kafka's own time and level.");
+            }
             if (file.overLimit() > 0) {
                 sentences.add(String.format(Locale.ROOT, "%s has too many different entries: %,d were only counted by kind, or "
                     + "left out. Give fewer files at a time to see more.", file.name(), file.overLimit()));

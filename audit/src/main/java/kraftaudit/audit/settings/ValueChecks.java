@@ -39,8 +39,8 @@ final class ValueChecks {
         String value = values.written(key);
         Optional<String> fault = fault(definition, value);
         if (fault.isPresent()) {
-            String cause = Shape.isWithheld(value) ? " (quotes and a comment on the same line count as a part of the value)" : "";
-            throw Values.wrong(key, key + " is " + Values.shown(value) + ", " + fault.get() + cause);
+            throw Values.wrong(key, Shape.isWithheld(value) ? misfit(definition, fault.get())
+                : key + " is " + Values.shown(value) + ", " + fault.get());
         }
         if (Shape.isWithheld(value)) {
             throw Values.doubt(Doubt.Kind.NOT_CHECKED, key);
@@ -60,6 +60,16 @@ final class ValueChecks {
         if (definition.has("own-check") && !key.startsWith("controller.quorum.")) {
             throw Values.doubt(Doubt.Kind.NOT_CHECKED, key);
         }
+    }
+
+    /** Names the key alone. */
+    private static String misfit(Definition definition, String fault) {
+        String what = switch (definition.type()) {
+            case SHORT, INT, LONG, DOUBLE -> " is not a number";
+            case BOOLEAN -> " is neither true nor false";
+            default -> " has another value, " + fault;
+        };
+        return definition.name() + what + " (quotes and a comment on the same line count as a part of the value)";
     }
 
     private static boolean isKafkasOwn(Definition definition, String value) {

@@ -153,7 +153,7 @@ class CollectTest {
     /** A shell with only the tools that the script asks for. Its head cannot read from a file with "unreadable" in it. */
     private List<String> bareShell() throws IOException {
         Path bin = Files.createDirectories(folder.resolve("bin"));
-        for (String tool : List.of("sh", "cat", "date", "ls", "od", "tr", "uname", "wc")) {
+        for (String tool : List.of("sh", "cat", "date", "expr", "ls", "od", "tr", "uname", "wc")) {
             Files.createSymbolicLink(bin.resolve(tool), Shell.find(tool).orElseThrow());
         }
         Files.writeString(bin.resolve("head"), "#!/bin/sh\ncase $(ls -l /dev/fd/0) in *unreadable*) exit 1 ;; esac\nexec "

@@ -55,15 +55,15 @@ class SettingsFormsTest {
 
     /** KafkaConfig refuses each of these. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"node.id=11 # first | which is not a number", "process.roles=Broker | only broker and",
+    @CsvSource(delimiter = '|', value = {"node.id=11 # first | is not a number", "process.roles=Broker | only broker and",
         "inter.broker.listener.name=INTERNAL | advertises no listener of that name",
         "inter.broker.listener.name=controller | which is a listener of the controller",
         "listeners=PLAINTEXT://:9092,CONTROLLER://:9093 | it is only a broker",
         "advertised.listeners=OTHER://${env:HOST}:9092 | but has no listener of that name",
         "advertised.listeners=PLAINTEXT://host:99999 | advertised.listeners has the port 99999",
-        "log.retention.hours=168 # a week | is 168 followed by a comment", "num.partitions=1ssl.key.password=x | is not a number",
+        "log.retention.hours=168 # a week | on the same line count", "num.partitions=1ssl.key.password=x | is not a number",
         "inter.broker.listener.name=PLAINTEXTssl.key.password=x | advertises no listener of that name",
-        "'num.io.threads=2\\\nnum.network.threads=1' | which is not a number"})
+        "'num.io.threads=2\\\nnum.network.threads=1' | is not a number"})
     void whatKafkaRefusesIsNamed(String line, String words) throws IOException {
         append(line);
         String said = said("audit");
@@ -148,6 +148,8 @@ class SettingsFormsTest {
         "metric.reporters=a.B \\\n password=\"CANARY\";", "log.retention.hours 1 confluent.license = CANARY",
         "super.users=User:CN=a,OU=b password=CANARY", "super.users=User:CN=a,password=x;User:CANARY", "broker.rack=a CANARY==",
         "log.segment.bytes=1048576 # the password is CANARY", "zookeeper.connect=a:CANARY@zk1:2181,a:CAN@CANARY@zk2:2181",
+        "log.retention.bytes=-1 //CANARY", "num.partitions=3 ; it is CANARY", "log.dirs=/data CANARY", "num.partitions=CANARY",
+        "listeners=A://${env:HOST:-CANARY}:9092", "process.roles=broker,CANARY", "super.users=User:a;CANARY",
         "zookeeper.connect=zk:2181 password=a@CANARY", "zookeeper.connect=zk:2181 # the password is a@CANARY"})
     void aPasswordInAHarmlessValueIsDropped(String lines) throws Exception {
         append(lines);
@@ -168,7 +170,7 @@ class SettingsFormsTest {
         Files.writeString(folder.resolve("collect.sh"), Ran.run("collect").out());
         assertEquals(1, Shell.run("sh", folder, Map.of(), "sh collect.sh data capture/node11/server.properties >new.tar").code());
         String said = Ran.run("audit", folder.resolve("new.tar").toString()).flat();
-        assertTrue(said.contains("num.io.threads is many") && said.contains("collect found no formatted log directory"), said);
+        assertTrue(said.contains("num.io.threads is not a number") && said.contains("collect found no formatted"), said);
     }
 
     /** KafkaRaftServer refuses a log directory without meta.properties, whatever else it holds. */
@@ -241,7 +243,7 @@ class SettingsFormsTest {
         write(file, text);
         write(variables, "KAFKA_NUM_IO_THREADS=many\n" + more);
         String said = said("audit");
-        assertTrue(said.contains("refuses to start") && said.contains("num.io.threads is many"), said);
+        assertTrue(said.contains("refuses to start") && said.contains("num.io.threads is not a number"), said);
         assertTrue(said.contains("Correct the variable for num.io.threads in " + variables), said);
     }
 
@@ -257,9 +259,9 @@ class SettingsFormsTest {
     void variablesLieOverTheFileOfANodeWithoutACopy() throws IOException {
         write("node13/server.properties", Files.readString(settings) + "\nnode.id=13\nbroker.id=13\n");
         write("node13/kafka.env", "KAFKA_NUM_IO_THREADS=many");
-        assertTrue(said("audit").contains("Node 13 does not start with its settings: num.io.threads is many"), said("audit"));
+        assertTrue(said("audit").contains("Node 13 does not start with its settings: num.io.threads is not a number"));
         assertTrue(Ran.run("audit", capture.resolve("node13").toString()).flat()
-            .contains("Kafka does not start with server.properties and kafka.env: num.io.threads is many"));
+            .contains("Kafka does not start with server.properties and kafka.env: num.io.threads is not a number"));
     }
 
     @ParameterizedTest
@@ -312,7 +314,7 @@ class SettingsFormsTest {
         append("num.io.threads=many");
         Files.createSymbolicLink(settings, Files.move(settings, folder.resolve("elsewhere")));
         String said = Ran.run("audit", capture.toString(), settings.toString()).flat();
-        assertTrue(said.contains("num.io.threads is many") && !said.contains("symbolic link"), said);
+        assertTrue(said.contains("num.io.threads is not a number") && !said.contains("symbolic link"), said);
     }
 
     @ParameterizedTest
@@ -322,6 +324,6 @@ class SettingsFormsTest {
         assertEquals(0, Shell.run("sh", settings.getParent(), Map.of(), "mkdir ..2026_01 && mv server.properties ..2026_01 && "
             + "ln -s ..2026_01 ..data && ln -s ..data/server.properties . && " + then).code());
         String said = said("audit");
-        assertTrue(said.contains("num.io.threads is many") && !said.contains("symbolic link"), said);
+        assertTrue(said.contains("num.io.threads is not a number") && !said.contains("symbolic link"), said);
     }
 }

@@ -198,7 +198,7 @@ class WillItStartTest {
         Files.writeString(folder.resolve("kafka.env"), "KAFKA_NODE_ID=1\nKAFKA_LOG_RETENTION_HOURS=a week\n");
         Ran ran = Ran.run("audit", folder.toString());
         assertEquals(ExitCode.INPUT, ran.code());
-        assertTrue(ran.flat().contains("log.retention.hours is a week, which is not a number"), ran.flat());
+        assertTrue(ran.flat().contains("log.retention.hours is not a number"), ran.flat());
     }
 
     @Test

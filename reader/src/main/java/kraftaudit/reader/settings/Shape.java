@@ -42,6 +42,8 @@ public record Shape(String separators, List<String> entries) {
     private static final Shape FRACTION = single("[+-]?[0-9.]+(e[+-]?[0-9]+)?[df]?", "[+-]?nan", "[+-]?infinity");
     private static final Shape BOOLEAN = single("true", "false");
     private static final Shape WORD = single("[a-z0-9_.$/-]+");
+    /** Logged settings have the word "class" before the name. */
+    private static final Shape CLASS = single("(class )?[a-z0-9_.$]+");
     private static final Shape WORDS = list(WORD.entries.get(0));
     /** A space is only taken for a part of a path if the path goes on after it. */
     private static final Shape PATHS = list("[^ =#;]+", "[^=#;]*[^ =#;/]/[^ =#;]*");
@@ -99,7 +101,8 @@ public record Shape(String separators, List<String> entries) {
             case SHORT, INT, LONG -> WHOLE_NUMBER;
             case DOUBLE -> FRACTION;
             case LIST -> WORDS;
-            case STRING, CLASS, PASSWORD -> WORD;
+            case CLASS -> CLASS;
+            case STRING, PASSWORD -> WORD;
         };
     }
 

@@ -18,6 +18,17 @@ public record Entry(Writer writer, Origin origin, long line, Stamp stamp, Level 
     /** The longest string that a client can send. */
     public static final int LONGEST_CLIENT_TEXT = Short.MAX_VALUE;
 
+    /** Whether a message has the context of a coordinator, which prints ids that clients choose. */
+    public static boolean isOfCoordinator(String message) {
+        return message.startsWith("[Group") || message.startsWith("[Transaction")
+            || message.startsWith("[Share") && !message.startsWith("[SharedServer");
+    }
+
+    /** Whether its logger belongs to Kafka Connect or another program that a node never runs. */
+    public boolean isOfOtherProgram() {
+        return Sniffer.OTHER_PROGRAMS.stream().anyMatch(logger::startsWith);
+    }
+
     /** The name of the class that logged it, without its package. */
     public String simpleLogger() {
         return Heads.simpleName(logger);

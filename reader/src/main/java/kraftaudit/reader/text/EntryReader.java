@@ -22,6 +22,7 @@ public final class EntryReader {
     private final Map<Writer, Stream> streams = new LinkedHashMap<>();
     private Stream current = new Stream(Writer.PLAIN);
     private long number;
+    private long highestNumber;
     private long notUnderstood;
     private long shortened;
     /** The characters that a client's id can still have after a coordinator's entry in a file without named writers. */
@@ -36,18 +37,27 @@ public final class EntryReader {
      * @param notUnderstood lines that neither begin nor continue an entry
      * @param shortened     lines that were longer than {@link #LONGEST_LINE}
      * @param failure       why the file could not be read to its end
+     * @param newestFirst   whether the file was turned around, so that the numbers of its lines fall
      */
-    public record Tally(long lines, long notUnderstood, long shortened, Optional<IOException> failure) {
+    public record Tally(long lines, long notUnderstood, long shortened, Optional<IOException> failure, boolean newestFirst) {
     }
 
-    /** Passes each entry to the listener. The entries of one writer come in the order of the file. */
+    /** Passes each entry to the listener. The entries of one writer come in the order in which it wrote them. */
     public static Tally read(InputStream in, Consumer<Entry> listener) {
         EntryReader reader = new EntryReader();
         Optional<IOException> failure = Optional.empty();
+        boolean newestFirst = false;
         try {
-            Lines lines = new Lines(in);
-            while (reader.readSome(lines)) {
-                reader.deliver(listener);
+            Peeked whole = new Peeked(in, Export.SAMPLE);
+            Optional<Export> export = Export.of(whole.beginning());
+            if (export.isPresent()) {
+                newestFirst = export.get().isNewestFirst();
+                reader.readAll(export.get().open(whole), listener);
+            } else {
+                Lines lines = new Lines(whole);
+                while (reader.readSome(lines)) {
+                    reader.deliver(listener);
+                }
             }
         } catch (IOException unreadable) {
             failure = Optional.of(unreadable);
@@ -55,7 +65,17 @@ public final class EntryReader {
         reader.streams.values().forEach(Stream::end);
         reader.current.end();
         reader.deliver(listener);
-        return new Tally(reader.number, reader.notUnderstood, reader.shortened, failure);
+        long lines = Math.max(reader.number, reader.highestNumber);
+        return new Tally(lines, Math.min(lines, reader.notUnderstood), reader.shortened, failure, newestFirst);
+    }
+
+    private void readAll(Line.Source lines, Consumer<Entry> listener) throws IOException {
+        for (Line line = lines.next(); line != null; line = lines.next()) {
+            number = line.number();
+            highestNumber = Math.max(highestNumber, number);
+            accept(line.wrapped(), line.text().length());
+            deliver(listener);
+        }
     }
 
     /** False at the end. Reading and listening take turns, which keeps each loop small enough to be compiled quickly. */
@@ -67,7 +87,7 @@ public final class EntryReader {
             }
             number = lines.number();
             shortened = lines.shortened();
-            accept(line);
+            accept(Wrapped.of(line), line.length());
             acceptIndented(lines);
         }
         return true;
@@ -87,14 +107,16 @@ public final class EntryReader {
         }
     }
 
-    private void accept(String line) {
-        Wrapped wrapped = Wrapped.of(line);
+    /** @param length that of the line in the file */
+    private void accept(Wrapped line, int length) {
+        Wrapped wrapped = line;
         if (clientText > 0) {
             // The checks for forged lines follow one writer, so a client must not be able to pose as another.
-            clientText -= line.length() + 1;
+            clientText -= length + 1;
             wrapped = new Wrapped(Writer.PLAIN, wrapped.stamp(), wrapped.text(), wrapped.partial());
         }
-        if (wrapped.writer() != current.writer && !wrapped.writer().equals(current.writer)) {
+        boolean isSameWriter = wrapped.writer() == current.writer || wrapped.writer() == Wrapped.SAME_WRITER;
+        if (!isSameWriter && !wrapped.writer().equals(current.writer)) {
             streams.putIfAbsent(current.writer, current);
             if (streams.size() == MOST_WRITERS && !streams.containsKey(wrapped.writer())) {
                 streams.remove(streams.keySet().iterator().next()).end();
@@ -165,7 +187,7 @@ public final class EntryReader {
                 head = new Head(Entry.Origin.JVM, Stamp.NONE, Level.ERROR, "", "", List.of(text.strip()));
             }
             if (head == null) {
-                notUnderstood += text.isBlank() ? 0 : 1;
+                notUnderstood += text.isBlank() || ScriptLines.isRoutine(text) ? 0 : 1;
                 return;
             }
             if (writer == Writer.PLAIN && head.isOfCoordinator()) {

@@ -35,6 +35,10 @@ final class ForeignLines {
                 return new Head(Entry.Origin.JVM, Stamp.NONE, Level.ERROR, "", line, List.of());
             }
         }
+        Head ofScript = ScriptLines.error(line);
+        if (ofScript != null) {
+            return ofScript;
+        }
         Head gc = ofCollector(line);
         return gc == null ? ofSystem(writer, line) : gc;
     }

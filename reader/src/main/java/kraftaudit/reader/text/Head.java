@@ -10,6 +10,6 @@ import java.util.List;
  */
 record Head(Entry.Origin origin, Stamp stamp, Level level, String logger, String text, List<String> rest) {
     boolean isOfCoordinator() {
-        return text.startsWith("[Group") || text.startsWith("[Transaction") || text.startsWith("[Share");
+        return Entry.isOfCoordinator(text);
     }
 }

@@ -53,6 +53,11 @@ final class JsonLayout {
         }
         List<String> lines = new ArrayList<>(List.of(message.asText().split("\r?\n", -1)));
         String firstLine = lines.remove(0);
+        Head inner = Heads.parse(firstLine);
+        if (inner != null && inner.stamp().isKnown()) {
+            // A log shipper has wrapped Kafka's own line, and its level says nothing.
+            return new Head(inner.origin(), inner.stamp(), inner.level(), inner.logger(), inner.text(), lines);
+        }
         first(object, TRACE).asText().lines().forEach(lines::add);
         JsonNode thrown = object.path("thrown");
         for (int depth = 0; thrown.has("name") && depth < DEEPEST_CAUSE; depth++) {

@@ -1,5 +1,6 @@
 package kraftaudit.reader.text;
 
+import java.io.PushbackReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +27,8 @@ final class Lines {
     private int position;
     private long number;
     private long shortened;
+    /** What ends a line. A text whose first block has only carriage returns uses those. */
+    private char separator;
 
     Lines(InputStream source) throws IOException {
         PushbackInputStream peeking = new PushbackInputStream(source, 4);
@@ -36,6 +39,19 @@ final class Lines {
         // Many small texts are read just to find out whether they are logs.
         bytes = new byte[source instanceof ByteArrayInputStream small ? Math.min(BLOCK, small.available() + 8) : BLOCK];
         wide = charset.equals(StandardCharsets.UTF_8) ? null : new InputStreamReader(peeking, charset);
+    }
+
+    /** The same text as characters, for a parser that has its own idea of lines. */
+    static Reader reader(InputStream source) throws IOException {
+        PushbackInputStream peeking = new PushbackInputStream(source, 4);
+        byte[] head = peeking.readNBytes(4);
+        peeking.unread(head);
+        PushbackReader text = new PushbackReader(new InputStreamReader(peeking, charset(Arrays.copyOf(head, 4))));
+        int first = text.read();
+        if (first >= 0 && first != '\ufeff') {
+            text.unread(first);
+        }
+        return text;
     }
 
     private static Charset charset(byte[] head) {
@@ -124,6 +140,19 @@ final class Lines {
     }
 
     private boolean fill() throws IOException {
+        boolean filled = readBlock();
+        if (separator == 0 && block.indexOf('\n') >= 0) {
+            separator = '\n';
+        } else if (separator == 0 && block.indexOf('\r') < block.lastIndexOf('\r') - 1) {
+            separator = '\r';
+        }
+        if (separator == '\r') {
+            block = block.replace('\r', '\n');
+        }
+        return filled;
+    }
+
+    private boolean readBlock() throws IOException {
         block = "";
         position = 0;
         if (wide != null) {

@@ -8,36 +8,78 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Tells from the beginning of a file whether it is a text log. Its name does not matter. */
 public final class Sniffer {
+    /** How the loggers begin that only other programs have. */
+    static final List<String> OTHER_PROGRAMS = List.of("org.apache.kafka.connect.", "org.apache.kafka.streams.",
+        "org.apache.zookeeper.server.", "io.confluent.kafka.schemaregistry.", "io.confluent.ksql.", "org.springframework.");
+
     private static final int FIRST_LOOK = 1 << 12;
     private static final int SECOND_LOOK = 1 << 18;
+    private static final int MOST_ZEROS = 1 << 30;
     /** Text that Kafka's loggers, its stack traces or its contexts contain. */
     private static final Pattern OF_KAFKA = Pattern.compile("kafka\\.|state\\.change\\.logger|Principal = |\\[(RaftManager|"
         + "QuorumController|Broker\\w*|Controller\\w*|Replica\\w+|Partition|UnifiedLog|LocalLog|Group\\w+|SocketServer) ");
+    /** Text that only a broker or a controller logs. */
+    private static final Pattern OF_NODE = Pattern.compile("(?<![\\w.])kafka\\.(server|log|cluster|network|coordinator|raft|"
+        + "controller|authorizer|request)\\.|kafka\\.Kafka\\b|Log4jController|state\\.change\\.logger|org\\.apache\\.kafka\\."
+        + "(controller|raft|image|metadata|storage|coordinator)\\.|\\[(RaftManager|QuorumController|BrokerServer) ");
+    private static final Pattern OF_CLIENT = Pattern.compile("\\[(Consumer|Producer|AdminClient|Worker) |Kafka Connect|"
+        + OTHER_PROGRAMS.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+    /** How Kafka's layout ends an entry, and how a node's messages begin. Settings of loggers have neither. */
+    private static final Pattern OF_ENTRY =
+        Pattern.compile("\\((org\\.apache\\.)?kafka\\.[\\w.$]{1,200}\\)|\\[\\w{1,40} id=[0-9]");
+    private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype|html|!--)");
     private static final Pattern DMESG =
         Pattern.compile("\\[ *[0-9]+\\.[0-9]{6}\\] |\\[\\w{3} \\w{3} [ 0-9]{2} [0-9:]{8} [0-9]{4}\\] ");
 
     private Sniffer() {
     }
 
-    /** Whether the bytes begin like a log of Kafka or of a garbage collector, or like a system log, which may include one. */
+    /** What a file is. */
+    public enum Verdict {
+        /** A log of a node or of a garbage collector, or a system log, which may include one. It need not be readable. */
+        TEXT_LOG,
+        /** Documentation, or the log of another program. */
+        SOMETHING_ELSE,
+        /** Its content says nothing. */
+        UNKNOWN
+    }
+
+    /** Whether the bytes begin like a {@link Verdict#TEXT_LOG}. */
     public static boolean isTextLog(InputStream in) throws IOException {
-        byte[] first = in.readNBytes(FIRST_LOOK);
+        return judge(in) == Verdict.TEXT_LOG;
+    }
+
+    public static Verdict judge(InputStream in) throws IOException {
+        byte[] first = afterZeros(in);
         if (isBinary(first)) {
-            return false;
+            return Verdict.UNKNOWN;
         }
-        if (holdsLog(first)) {
-            return true;
-        }
-        if (first.length < FIRST_LOOK) {
-            return false;
+        Verdict verdict = judge(first);
+        if (first.length < FIRST_LOOK || verdict == Verdict.TEXT_LOG && OF_NODE.matcher(text(first)).find()) {
+            return verdict;
         }
         byte[] rest = in.readNBytes(SECOND_LOOK - FIRST_LOOK);
         byte[] head = Arrays.copyOf(first, FIRST_LOOK + rest.length);
         System.arraycopy(rest, 0, head, FIRST_LOOK, rest.length);
-        return holdsLog(head);
+        return judge(head);
+    }
+
+    /** The first block that is not empty. A log that was truncated while Kafka wrote to it begins with zeros. */
+    private static byte[] afterZeros(InputStream in) throws IOException {
+        byte[] zeros = new byte[FIRST_LOOK];
+        byte[] block = in.readNBytes(FIRST_LOOK);
+        for (int skipped = 0; skipped < MOST_ZEROS && Arrays.equals(block, zeros); skipped += FIRST_LOOK) {
+            block = in.readNBytes(FIRST_LOOK);
+        }
+        return block;
+    }
+
+    private static String text(byte[] head) {
+        return new String(head, StandardCharsets.ISO_8859_1).replace("\0", "");
     }
 
     /** A renamed segment can hold messages that are log lines. Its first batch has a magic byte and other control bytes. */
@@ -51,15 +93,35 @@ public final class Sniffer {
         return false;
     }
 
-    private static boolean holdsLog(byte[] head) throws IOException {
+    private static Verdict judge(byte[] head) throws IOException {
+        String text = text(head);
+        if (WEB_PAGE.matcher(text).lookingAt()) {
+            return Verdict.SOMETHING_ELSE;
+        }
         List<Entry> entries = new ArrayList<>();
-        EntryReader.read(new ByteArrayInputStream(head), entries::add);
-        if (entries.stream().anyMatch(entry -> entry.origin() == Entry.Origin.GC || entry.origin() == Entry.Origin.SYSTEM)) {
-            return true;
+        EntryReader.Tally tally = EntryReader.read(new ByteArrayInputStream(head), entries::add);
+        if (isSystemLog(head) || entries.stream().anyMatch(Sniffer::isTelling)) {
+            return Verdict.TEXT_LOG;
         }
-        if (!entries.isEmpty() && OF_KAFKA.matcher(new String(head, StandardCharsets.ISO_8859_1).replace("\0", "")).find()) {
-            return true;
+        boolean ofNode = OF_NODE.matcher(text).find();
+        if (!ofNode && OF_CLIENT.matcher(text).find()) {
+            return Verdict.SOMETHING_ELSE;
         }
+        boolean hasLayout = entries.stream().anyMatch(entry -> entry.origin() == Entry.Origin.LOGGER);
+        boolean isStackTrace = !entries.isEmpty() && tally.notUnderstood() * 2 <= tally.lines();
+        if ((hasLayout || isStackTrace) && OF_KAFKA.matcher(text).find() || ofNode && OF_ENTRY.matcher(text).find()) {
+            return Verdict.TEXT_LOG;
+        }
+        return hasLayout ? Verdict.SOMETHING_ELSE : Verdict.UNKNOWN;
+    }
+
+    /** Whether an entry makes a file worth reading, although Kafka did not write it. */
+    private static boolean isTelling(Entry entry) {
+        return entry.origin() == Entry.Origin.GC || entry.origin() == Entry.Origin.SYSTEM
+            || entry.logger().equals(ScriptLines.LOGGER);
+    }
+
+    private static boolean isSystemLog(byte[] head) throws IOException {
         Lines lines = new Lines(new ByteArrayInputStream(head));
         for (int i = 0; i < 3; i++) {
             String line = lines.next();

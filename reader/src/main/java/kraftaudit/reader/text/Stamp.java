@@ -1,8 +1,12 @@
 package kraftaudit.reader.text;
 
+import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.Year;
+import java.time.ZoneOffset;
+import java.util.Set;
 
 /**
  * A time as a log line gives it.
@@ -10,8 +14,9 @@ import java.time.Year;
  * @param written       milliseconds since 1970 on the writer's wall clock, as if that clock showed UTC
  * @param offsetSeconds how far that clock is ahead of UTC, or {@link #NO_OFFSET}
  * @param end           position in the line just after the time
+ * @param setBack       whether the writer's clock was set back for the winter earlier in the same file
  */
-public record Stamp(long written, int offsetSeconds, int end) {
+public record Stamp(long written, int offsetSeconds, int end, boolean setBack) {
     /** The line does not name its zone. */
     public static final int NO_OFFSET = Integer.MIN_VALUE;
     /** The line has no time. */
@@ -19,10 +24,25 @@ public record Stamp(long written, int offsetSeconds, int end) {
 
     private static final int SECONDS_END = "2026-12-01 02:13:07".length();
     private static final int SHORTEST_MONTH = 28;
+    private static final int HOUR = 3_600_000;
+    private static final Set<Month> AUTUMN = Set.of(Month.OCTOBER, Month.NOVEMBER, Month.APRIL);
     private static final int QUARTER_HOUR = 900_000;
     private static final int LARGEST_OFFSET = 14 * 3_600_000;
     /** The most that two clocks may differ, apart from their zones, for the difference to tell the zone. */
     private static final int TOLERANCE = 120_000;
+
+    public Stamp(long written, int offsetSeconds, int end) {
+        this(written, offsetSeconds, end, false);
+    }
+
+    /** Whether it follows a later time of the same hour, in a night in which summer time ends somewhere. */
+    public boolean repeatsHourOf(Stamp before) {
+        if (before.written - written < TOLERANCE || hasOffset() || !isKnown() || written / HOUR != before.written / HOUR) {
+            return false;
+        }
+        LocalDateTime time = LocalDateTime.ofEpochSecond(written / 1000, 0, ZoneOffset.UTC);
+        return time.getDayOfWeek() == DayOfWeek.SUNDAY && time.getHour() <= 3 && AUTUMN.contains(time.getMonth());
+    }
 
     public boolean isKnown() {
         return written >= 0;
@@ -45,16 +65,20 @@ public record Stamp(long written, int offsetSeconds, int end) {
         return plausible ? (int) (rounded / 1000) : NO_OFFSET;
     }
 
-    /** Reads {@code 2026-12-01 02:13:07,120} and its ISO 8601 variants at a position; {@link #NONE} if there is none. */
+    /**
+     * Reads {@code 2026-12-01 02:13:07,120} or {@code 01.12.2026 02:13:07} and their variants at a position;
+     * {@link #NONE} if there is none.
+     */
     static Stamp parse(String text, int from) {
         if (text.length() < from + SECONDS_END || text.charAt(from + 13) != ':' || text.charAt(from + 16) != ':') {
             return NONE;
         }
-        int century = twoDigits(text, from);
-        int yearOfCentury = twoDigits(text, from + 2);
+        boolean dayFirst = text.charAt(from + 2) == '.';
+        int century = twoDigits(text, from + (dayFirst ? 6 : 0));
+        int yearOfCentury = twoDigits(text, from + (dayFirst ? 8 : 2));
         int year = century * 100 + yearOfCentury;
-        int month = twoDigits(text, from + 5);
-        int day = twoDigits(text, from + 8);
+        int month = twoDigits(text, from + (dayFirst ? 3 : 5));
+        int day = twoDigits(text, from + (dayFirst ? 0 : 8));
         int hour = twoDigits(text, from + 11);
         int minute = twoDigits(text, from + 14);
         int second = twoDigits(text, from + 17);

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  * @param partial whether the next line of the same writer continues this one
  */
 record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
+    /** In place of a writer, for a line that continues the one before it. It is compared by identity. */
+    static final Writer SAME_WRITER = new Writer("", "", -1);
+
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]{0,20}[mK]");
     private static final Pattern CONTAINER =
         Pattern.compile("([A-Za-z0-9][\\w.@-]{0,200}+) ++\\|(?: |$)|\\[(pod/[\\w./-]{1,300}+)\\](?: |$)");
@@ -27,7 +30,7 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
         if (raw.startsWith("[2") || raw.startsWith("\t") || raw.isEmpty()) {
             return new Wrapped(Writer.PLAIN, Stamp.NONE, raw, false);
         }
-        String line = raw.indexOf('\u001b') < 0 ? raw : COLOUR.matcher(raw).replaceAll("");
+        String line = withoutColours(raw);
         if (line.startsWith("{")) {
             return ofJson(line);
         }
@@ -45,6 +48,10 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
         }
         Matcher syslog = SYSLOG.matcher(line);
         return syslog.lookingAt() ? ofJournal(syslog, Stamp.NONE, line) : afterName(Writer.PLAIN, line);
+    }
+
+    static String withoutColours(String line) {
+        return line.indexOf('\u001b') < 0 ? line : COLOUR.matcher(line).replaceAll("");
     }
 
     private static Wrapped afterName(Writer writer, String line) {

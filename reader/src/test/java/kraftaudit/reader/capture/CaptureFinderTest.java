@@ -103,7 +103,7 @@ class CaptureFinderTest {
         Capture capture = find("c");
         assertEquals(List.of(".hidden/n", "2026/mon/kafka-controller-1/data", "c"), labels(capture));
         assertEquals(List.of("FOREIGN NOTES.txt", "SEGMENT " + LOG + SEGMENT), lines(capture.directories().get(2).files()));
-        make("plain/n1/" + LOG + SEGMENT, "plain/NOTES.txt", "plain/logs/server.log", "plain/logs/old/server.log", "plain/none/");
+        make("plain/n1/" + LOG + SEGMENT, "plain/NOTES.txt", "plain/logs/backup.log", "plain/logs/old/backup.log", "plain/none/");
         assertEquals(List.of("FOREIGN NOTES.txt", "FOREIGN logs | folder without a log directory, 2 files",
             "FOREIGN none | empty folder"),
             lines(find("plain").others()));
@@ -163,7 +163,7 @@ class CaptureFinderTest {
     void pathsThatHoldNothingAreListedBesideOthersThatDo() throws Exception {
         make("node1/" + LOG + SEGMENT, "empty/", "notes.txt", "n2/quorum-state", "logs/server.log");
         Capture capture = find("node1", "empty", "notes.txt", "n2/quorum-state", "logs");
-        assertEquals(List.of("FOREIGN empty | empty folder", "FOREIGN logs/server.log", "FOREIGN notes.txt",
+        assertEquals(List.of("FOREIGN empty | empty folder", "TEXT_LOG logs/server.log", "FOREIGN notes.txt",
             "QUORUM_STATE quorum-state | not used: neither in a log directory nor beside a segment or checkpoint"),
             lines(capture.others()));
     }

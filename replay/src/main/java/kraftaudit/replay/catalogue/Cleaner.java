@@ -20,6 +20,7 @@ public final class Cleaner {
         "SCRAM-SHA-(?:256|512)|GSSAPI|OAUTHBEARER|PLAINTEXT|CONTROLLER|METADATA|KRaft|SSLEngine",
         "[A-Za-z][a-z]{1,20}(?:[A-Z][a-z]{1,20}){1,8}", "-?[0-9]{1,12}(?:\\.[0-9]{1,3}){0,3}(?:ms|s|-IV[0-9])?", QUALIFIED_NAME,
         "(?:[A-Z]:\\\\|\\.?/)[\\w.+-]{1,255}(?:[/\\\\][\\w.+-]{1,255}){1,30}/?",
+        "(?:[\\w.-]{1,100}[/\\\\]){0,10}[\\w.-]{1,100}\\.(?:properties|conf|yaml|jks|p12|pem|keytab)",
         "[a-z0-9.-]{0,100}/?[a-z0-9.-]{1,100}:[0-9]{2,5}", "[a-z_][a-z_.-]{0,100}-[0-9]{1,4}"));
     private static final Pattern IS_NAME = Pattern.compile(QUALIFIED_NAME);
     private static final Pattern JAAS_SECTION = Pattern.compile("(?:[a-z]{1,30}\\.)?Kafka(?:Server|Client)");

@@ -30,6 +30,10 @@ public record TextLogs(List<NodeLog> nodes, List<FileRead> files) {
      */
     public record FileRead(String name, long lines, long notUnderstood, long shortened, long overLimit,
         Optional<String> failure) {
+        /** Whether more than a tenth of its lines were not understood, so that they could hide trouble. */
+        public boolean hasMuchUnread() {
+            return notUnderstood * 10 > lines;
+        }
     }
 
     /** The logs that name the id of a cluster. */

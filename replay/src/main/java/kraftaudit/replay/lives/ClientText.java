@@ -54,7 +54,7 @@ final class ClientText {
     }
 
     private static boolean mayNameAnId(String message, int text) {
-        if (!message.startsWith("[Group") && !message.startsWith("[Transaction") && !message.startsWith("[Share")) {
+        if (!Entry.isOfCoordinator(message)) {
             return false;
         }
         for (String start : WITHOUT_IDS) {

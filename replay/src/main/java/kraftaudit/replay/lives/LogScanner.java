@@ -1,13 +1,18 @@
 package kraftaudit.replay.lives;
 
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.EntryReader;
@@ -27,6 +32,10 @@ public final class LogScanner {
     private static final int MOST_RUNS = 10_000;
     private static final int MOST_CACHED = 256;
     private static final int LONGEST_CACHED = 1000;
+    private static final Pattern SEGMENT_TIMES =
+        Pattern.compile("lastModifiedTime=([0-9]{1,18}), largestRecordTimestamp=([0-9]{1,18})\\)");
+    /** What Kafka 4 allows by default. */
+    private static final long HARMLESS_LEAD = Duration.ofHours(1).toMillis();
 
     private final Catalogue catalogue = Catalogue.builtIn();
     private final String file;
@@ -58,13 +67,22 @@ public final class LogScanner {
         LogScanner scanner = new LogScanner(name, new EventBudget(files));
         EntryReader.Tally tally = EntryReader.read(in, scanner::accept);
         scanner.runs.forEach(Run::compact);
+        scanner.dropOtherPrograms();
         return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), tally.notUnderstood(), tally.shortened(),
-            scanner.overLimit, tally.failure().map(SystemReason::of)), List.copyOf(scanner.runs));
+            scanner.overLimit, tally.failure().map(SystemReason::of)), List.copyOf(scanner.runs), tally.newestFirst());
     }
 
     /** A file that could not be opened. */
     public static ScannedFile unreadable(String name, String reason) {
-        return new ScannedFile(new TextLogs.FileRead(name, 0, 0, 0, 0, Optional.of(reason)), List.of());
+        return new ScannedFile(new TextLogs.FileRead(name, 0, 0, 0, 0, Optional.of(reason)), List.of(), false);
+    }
+
+    /** The output of Compose also has the containers of Connect and the like. They never name a node. */
+    private void dropOtherPrograms() {
+        Set<Writer> others = runs.stream().filter(run -> run.ofOtherProgram).map(run -> run.writer).collect(Collectors.toSet());
+        runs.stream().filter(run -> run.node != Context.NO_NODE || run.hasStart).forEach(run -> others.remove(run.writer));
+        others.remove(Writer.PLAIN);
+        runs.removeIf(run -> others.contains(run.writer));
     }
 
     private void accept(Entry next) {
@@ -99,6 +117,9 @@ public final class LogScanner {
             finder = finder(finders);
         }
         if (stamp.isKnown()) {
+            if (finder.latest.setBack() || stamp.repeatsHourOf(finder.latest)) {
+                stamp = new Stamp(stamp.written(), stamp.offsetSeconds(), stamp.end(), true);
+            }
             finder.latest = stamp;
         } else {
             stamp = finder.latest;
@@ -115,6 +136,9 @@ public final class LogScanner {
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);
         }
+        if (run.node == Context.NO_NODE && !run.ofOtherProgram) {
+            run.ofOtherProgram = entry.isOfOtherProgram();
+        }
         if (contextEnd >= 0 || message != null || warning) {
             run.noteOwnLine(stamp, entry.line());
         }
@@ -127,10 +151,19 @@ public final class LogScanner {
         Burst burst = null;
         if (message != null && message.known().role() == Role.LIFE) {
             acceptLife(run, message);
-        } else if (message != null || warning) {
+        } else if (message == null ? warning : !isSlightlyAhead(message, text)) {
             burst = record(run, from, message, entry.thrown().isEmpty() ? null : catalogue.reason(entry.thrown()));
         }
         finder.clientText.accept(entry, from, burst);
+    }
+
+    /** Kafka warns of a timestamp that is ahead by a millisecond. That delays retention by as much, and blocks nothing. */
+    private static boolean isSlightlyAhead(Match message, String text) {
+        if (!message.known().id().equals("FUTURE_TIMESTAMP")) {
+            return false;
+        }
+        Matcher times = SEGMENT_TIMES.matcher(text);
+        return times.find() && Long.parseLong(times.group(2)) - Long.parseLong(times.group(1)) < HARMLESS_LEAD;
     }
 
     private Run runOf(int ofContext, Match message) {

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneRules;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,11 @@ import kraftaudit.replay.cluster.NodeLog.ZoneSource;
 
 /** The time zone of one node's lines. Kafka's layout prints local time without one, and summer time changes it. */
 final class NodeClock {
+    private static final int HOUR = 3600;
+
     private final ZoneSource source;
+    /** For each file in which the clock was set back, the times of its starts. */
+    private final Map<String, List<Stamp>> startsInAutumn = new HashMap<>();
     /** Offsets that are known, by the written time. */
     private final TreeMap<Long, Integer> samples = new TreeMap<>();
     /** The zone that was given, or the regions whose changes of offset agree with the samples. */
@@ -44,6 +49,15 @@ final class NodeClock {
 
     /** @param registrations when the metadata log recorded each incarnation of a broker, in UTC */
     static NodeClock of(List<Run> runs, Optional<ZoneId> given, Map<String, Long> registrations) {
+        NodeClock clock = fromBestSource(runs, given, registrations);
+        runs.stream().filter(run -> run.last.setBack())
+            .forEach(run -> clock.startsInAutumn.put(run.line.file(), new ArrayList<>()));
+        runs.stream().filter(run -> clock.startsInAutumn.containsKey(run.line.file()))
+            .forEach(run -> clock.startsInAutumn.get(run.line.file()).addAll(run.derived));
+        return clock;
+    }
+
+    private static NodeClock fromBestSource(List<Run> runs, Optional<ZoneId> given, Map<String, Long> registrations) {
         List<Stamp> ofStarts = runs.stream().flatMap(run -> run.derived.stream()).toList();
         List<Stamp> ofCollector = named(runs, Entry.Origin.GC);
         if (!ofStarts.isEmpty()) {
@@ -100,7 +114,24 @@ final class NodeClock {
             return LogTime.UNKNOWN;
         }
         return new LogTime(stamp.written(), stamp.hasOffset() ? Optional.of(ZoneOffset.ofTotalSeconds(stamp.offsetSeconds()))
-            : offset(run, stamp.written()));
+            : acrossEndOfSummer(run, stamp).or(() -> offset(run, stamp.written())));
+    }
+
+    /** In the hour that is repeated, only the order of the lines tells summer time from winter time. */
+    private Optional<ZoneOffset> acrossEndOfSummer(Run run, Stamp stamp) {
+        List<Stamp> starts = startsInAutumn.get(run.line.file());
+        if (starts == null) {
+            return Optional.empty();
+        }
+        List<ZoneOffset> possible = regions.stream().flatMap(rules -> rules.getValidOffsets(local(stamp.written())).stream())
+            .distinct().sorted(Comparator.comparingInt(ZoneOffset::getTotalSeconds)).toList();
+        if (!possible.isEmpty()) {
+            return Optional.of(possible.get(stamp.setBack() ? 0 : possible.size() - 1));
+        }
+        // The zone comes from a start in this file, or else from an earlier one.
+        boolean knownInWinter = !starts.isEmpty() && starts.get(0).setBack();
+        int shift = (knownInWinter ? HOUR : 0) - (stamp.setBack() ? HOUR : 0);
+        return constant.map(known -> ZoneOffset.ofTotalSeconds(known.getTotalSeconds() + shift));
     }
 
     private Optional<ZoneOffset> offset(Run run, long written) {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -24,10 +26,6 @@ public final class NodeLogs {
     private static final Comparator<Owner> OWNERS = Comparator.comparing((Owner owner) -> owner.node() == Context.NO_NODE)
         .thenComparing(owner -> owner.cluster().isEmpty()).thenComparing(Owner::cluster).thenComparingInt(Owner::node)
         .thenComparing(Owner::place);
-    /** Some layouts have whole seconds, so that only the file shows the order. */
-    private static final Comparator<Mark> MARKS = Comparator.comparing(Mark::time)
-        .thenComparing(mark -> mark instanceof Mark.Facts).thenComparing(mark -> mark.line().file())
-        .thenComparingLong(mark -> mark.line().number());
 
     private NodeLogs() {
     }
@@ -56,8 +54,9 @@ public final class NodeLogs {
         Map<Owner, List<Run>> byOwner = new TreeMap<>(OWNERS);
         runs.forEach(run -> byOwner.computeIfAbsent(Owner.of(run), owner -> new ArrayList<>()).add(run));
         List<NodeLog> nodes = new ArrayList<>();
+        Comparator<Mark> order = order(files);
         byOwner.forEach((owner, own) -> {
-            NodeLog node = node(owner, own, zones, registrations);
+            NodeLog node = node(owner, own, zones, registrations, order);
             if (node.nodeId().isPresent() || !node.events().isEmpty() || !node.processes().isEmpty()) {
                 nodes.add(node);
             }
@@ -65,7 +64,17 @@ public final class NodeLogs {
         return new TextLogs(nodes, files.stream().map(file -> file.read).toList());
     }
 
-    private static NodeLog node(Owner owner, List<Run> runs, LogZones zones, Map<String, Long> registrations) {
+    /** Some layouts have whole seconds, so that only the file shows the order. */
+    private static Comparator<Mark> order(List<ScannedFile> files) {
+        Set<String> turned = files.stream().filter(file -> file.newestFirst).map(file -> file.read.name())
+            .collect(Collectors.toSet());
+        return Comparator.comparing(Mark::time).thenComparing(mark -> mark instanceof Mark.Facts)
+            .thenComparing(mark -> mark.line().file())
+            .thenComparingLong(mark -> turned.contains(mark.line().file()) ? -mark.line().number() : mark.line().number());
+    }
+
+    private static NodeLog node(Owner owner, List<Run> runs, LogZones zones, Map<String, Long> registrations,
+        Comparator<Mark> order) {
         OptionalInt nodeId = owner.node() == Context.NO_NODE ? OptionalInt.empty() : OptionalInt.of(owner.node());
         NodeClock clock = NodeClock.of(runs, zones.of(nodeId), registrations);
         List<Mark> marks = new ArrayList<>();
@@ -87,8 +96,8 @@ public final class NodeLogs {
                 events.addAll(Overlaps.merge(same, single ? 0 : Burst.GAP));
             }
         }
-        marks.sort(MARKS);
-        events.sort(Comparator.comparing(Mark.Event::new, MARKS));
+        marks.sort(order);
+        events.sort(Comparator.comparing(Mark.Event::new, order));
         boolean ofKafka = runs.stream().anyMatch(run -> run.origin != Entry.Origin.SYSTEM && !run.ambiguous);
         List<KafkaProcess> processes = ofKafka ? Processes.of(marks) : List.of();
         if (nodeId.isEmpty()) {

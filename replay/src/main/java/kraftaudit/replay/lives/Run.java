@@ -31,6 +31,7 @@ final class Run {
     String controllerIncarnation;
     String jarRelease = "";
     boolean hasStart;
+    boolean ofOtherProgram;
     /** How many of its bursts are about its life, and how many are fatal. */
     int lifeBursts;
     int fatalBursts;
@@ -87,7 +88,7 @@ final class Run {
     void noteClock(Stamp stamp, long utc) {
         int offset = Stamp.offsetBetween(stamp.written(), utc);
         if (stamp.isKnown() && !stamp.hasOffset() && offset != Stamp.NO_OFFSET && derived.size() < MOST_SAMPLES) {
-            derived.add(new Stamp(stamp.written(), offset, 0));
+            derived.add(new Stamp(stamp.written(), offset, 0, stamp.setBack()));
         }
     }
 

@@ -7,8 +7,10 @@ import kraftaudit.replay.cluster.TextLogs;
 public final class ScannedFile {
     final TextLogs.FileRead read;
     final List<Run> runs;
+    final boolean newestFirst;
 
-    ScannedFile(TextLogs.FileRead read, List<Run> runs) {
+    ScannedFile(TextLogs.FileRead read, List<Run> runs, boolean newestFirst) {
+        this.newestFirst = newestFirst;
         this.read = read;
         this.runs = runs;
     }

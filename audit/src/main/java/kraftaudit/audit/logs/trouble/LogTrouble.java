@@ -39,7 +39,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         "RAFT_ERROR", "NODE_UNREACHABLE", "NO_HIGH_WATERMARK");
     /** Trouble that a process survives, but that is worth knowing long after, the most serious first. */
     private static final List<String> SERIOUS = List.of("OOM_KILLED", "SERVICE_KILLED", "OUT_OF_MEMORY", "LOG_DIR_ERROR", "FAULT",
-        "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "REPLICATION_FAILED", "UNCLEANABLE", "FUTURE_TIMESTAMP");
+        "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE", "REPLICATION_FAILED",
+        "UNCLEANABLE", "FUTURE_TIMESTAMP");
     /** Messages that say that another node, or the quorum, does not answer. */
     private static final List<String> ABOUT_PEERS = List.of("NODE_UNREACHABLE", "UNKNOWN_HOST", "HEARTBEAT_FAILED", "RAFT_ERROR",
         "BROKER_FENCED", "LEADER_RESIGNED", "NOT_ENOUGH_REPLICAS");

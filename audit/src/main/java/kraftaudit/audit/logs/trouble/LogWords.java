@@ -3,11 +3,13 @@ package kraftaudit.audit.logs.trouble;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Ending;
@@ -18,9 +20,11 @@ import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
+import kraftaudit.replay.cluster.TextLogs;
 
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {
+    private static final int MOST_FILES = 4;
     /** For trouble that {@link LogTrouble#mayBeForged}. */
     public static final String MAY_BE_FORGED = "This line stands among those of a coordinator, where a client can write lines "
         + "with a crafted group id. Check that it is real before you act on it.";
@@ -272,5 +276,20 @@ public final class LogWords {
             case OPTION -> zone + " (from --log-zone)";
             case UNKNOWN -> "time zone unknown, so times are as written; --log-zone gives it";
         };
+    }
+
+    /** Noun phrases for what is missing from the answer, with the names of the files. */
+    public static List<String> unread(List<TextLogs.FileRead> files) {
+        List<String> phrases = new ArrayList<>();
+        for (TextLogs.FileRead file : files) {
+            if (file.failure().isPresent() || file.overLimit() > 0) {
+                phrases.add("part of " + file.name());
+            } else if (file.hasMuchUnread()) {
+                phrases.add(String.format(Locale.ROOT, "%,d of the %,d lines of %s, which were not understood",
+                    file.notUnderstood(), file.lines(), file.name()));
+            }
+        }
+        return phrases.size() <= MOST_FILES ? phrases : Stream.concat(phrases.stream().limit(MOST_FILES),
+            Stream.of("parts of " + English.count(phrases.size() - (long) MOST_FILES, "more text log"))).toList();
     }
 }

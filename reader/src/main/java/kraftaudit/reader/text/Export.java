@@ -1,0 +1,112 @@
+package kraftaudit.reader.text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The form in which a log system, a terminal or a mail program has passed a log on. Its beginning shows that. */
+final class Export {
+    /** How many bytes are looked at. */
+    static final int SAMPLE = 1 << 17;
+
+    /** Gets Kafka's lines out of a file. */
+    private interface Unpacking {
+        Line.Source open(InputStream in) throws IOException;
+    }
+
+    private final Unpacking unpacking;
+    private final boolean newestFirst;
+
+    private Export(Unpacking unpacking, boolean newestFirst) {
+        this.unpacking = unpacking;
+        this.newestFirst = newestFirst;
+    }
+
+    /** Empty for a log that can be read line by line, as Kafka or a container runtime wrote it. */
+    static Optional<Export> of(byte[] sample) throws IOException {
+        List<Line> raw = lines(Export::raw, sample);
+        // A JSON document can be a single line.
+        Optional<Unpacking> special = raw.size() == 1 || hasEntriesInside(raw) ? ofRecords(sample) : Optional.empty();
+        if (special.isEmpty()) {
+            special = ofLines(raw, sample);
+        }
+        Unpacking unpacking = special.orElse(in -> raw(in).unwrapped(Wrapped::of));
+        boolean newestFirst = NewestFirst.isOrderOf(lines(unpacking, sample));
+        return special.isPresent() || newestFirst ? Optional.of(new Export(unpacking, newestFirst)) : Optional.empty();
+    }
+
+    private static Optional<Unpacking> ofRecords(byte[] sample) throws IOException {
+        StringWriter text = new StringWriter();
+        Lines.reader(new ByteArrayInputStream(sample)).transferTo(text);
+        Optional<String> field = JsonRecords.field(new StringReader(text.toString()));
+        if (field.isPresent()) {
+            return Optional.of(in -> new JsonRecords(Lines.reader(in), field.get()));
+        }
+        return CsvRecords.column(text.toString()).map(column -> in -> new CsvRecords(Lines.reader(in), column));
+    }
+
+    private static Optional<Unpacking> ofLines(List<Line> raw, byte[] sample) {
+        Optional<LineWidth> width = LineWidth.of(raw);
+        Unpacking whole = in -> width.isPresent() ? width.get().rejoined(raw(in)) : raw(in);
+        List<Line> lines = width.isPresent() ? lines(whole, sample) : raw;
+        Optional<Prefix> prefix = hasEntriesInside(lines) ? Prefix.learn(lines) : Optional.empty();
+        if (prefix.isPresent()) {
+            return Optional.of(in -> whole.open(in).unwrapped(prefix.get()::remove));
+        }
+        boolean hasColours = raw.stream().anyMatch(line -> line.text().indexOf('\u001b') >= 0);
+        if (width.isEmpty() && !hasColours) {
+            return Optional.empty();
+        }
+        return Optional.of(in -> whole.open(in).unwrapped(line -> Wrapped.of(Wrapped.withoutColours(line))));
+    }
+
+    /** Whether most entries are still inside other text once the known wrappers are gone. */
+    private static boolean hasEntriesInside(List<Line> raw) {
+        int inside = 0;
+        int plain = 0;
+        for (Line line : raw) {
+            Line unwrapped = new Line(0, Wrapped.of(Wrapped.withoutColours(line.text())));
+            if (Prefix.entryInside(unwrapped.text().stripLeading()) > 0) {
+                inside++;
+            } else if (unwrapped.head().filter(head -> !head.logger().isEmpty()).isPresent()) {
+                plain++;
+            }
+        }
+        return inside > plain;
+    }
+
+    private static Line.Source raw(InputStream in) throws IOException {
+        Lines lines = new Lines(in);
+        return () -> {
+            String text = lines.next();
+            return text == null ? null : Line.raw(lines.number(), text);
+        };
+    }
+
+    private static List<Line> lines(Unpacking unpacking, byte[] sample) {
+        List<Line> lines = new ArrayList<>();
+        try {
+            Line.Source source = unpacking.open(new ByteArrayInputStream(sample));
+            for (Line line = source.next(); line != null; line = source.next()) {
+                lines.add(line);
+            }
+            return lines;
+        } catch (IOException endsInRecord) {
+            return lines;
+        }
+    }
+
+    boolean isNewestFirst() {
+        return newestFirst;
+    }
+
+    /** Kafka's lines, oldest first. */
+    Line.Source open(InputStream in) throws IOException {
+        return newestFirst ? new NewestFirst(unpacking.open(in)) : unpacking.open(in);
+    }
+}

@@ -1,0 +1,79 @@
+package kraftaudit.reader.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/** An export in JSON, as one document or as one object on each line. Kafka's text can be in a field of any name, at any depth. */
+final class JsonRecords extends Records {
+    private final JsonParser parser;
+    private final String field;
+    private final Deque<Found> open = new ArrayDeque<>();
+
+    /** What has been seen in an object, and in the objects within it that hold no text themselves. */
+    private static final class Found {
+        private String text;
+        private long line;
+        private String writer = "";
+    }
+
+    JsonRecords(Reader in, String field) throws IOException {
+        this.parser = new JsonFactory().createParser(in);
+        this.field = field;
+    }
+
+    /** The name of the first field that holds an entry. */
+    static Optional<String> field(Reader sample) {
+        try (JsonParser parser = new JsonFactory().createParser(sample)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.VALUE_STRING && parser.currentName() != null && beginsEntry(parser.getText())) {
+                    return Optional.of(parser.currentName());
+                }
+            }
+            return Optional.empty();
+        } catch (IOException noJson) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    boolean advance() throws IOException {
+        try {
+            JsonToken token = parser.nextToken();
+            if (token == JsonToken.START_OBJECT) {
+                open.push(new Found());
+            } else if (token == JsonToken.END_OBJECT) {
+                close(open.pop());
+            } else if (token == JsonToken.VALUE_STRING && parser.currentName() != null) {
+                note(open.element(), parser.currentName());
+            }
+            return token != null;
+        } catch (JsonProcessingException malformed) {
+            // Its message quotes the text.
+            throw new IOException("the JSON is malformed there");
+        }
+    }
+
+    private void note(Found found, String name) throws IOException {
+        if (name.equals(field)) {
+            found.text = parser.getText();
+            found.line = parser.currentTokenLocation().getLineNr();
+        } else if (namesWriter(name)) {
+            found.writer += parser.getText() + " ";
+        }
+    }
+
+    private void close(Found found) {
+        if (found.text != null) {
+            add(found.line, 0, found.writer, found.text);
+        } else if (!open.isEmpty() && open.element().writer.isEmpty()) {
+            open.element().writer = found.writer;
+        }
+    }
+}
