@@ -15,6 +15,8 @@ import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.access.ClusterAccess;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.ClusterChanges;
@@ -24,6 +26,7 @@ import kraftaudit.audit.disk.Usage;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -46,7 +49,9 @@ import kraftaudit.replay.state.StateFold;
  *
  * <pre>{@code
  * try (KraftAudit capture = KraftAudit.read(Path.of("incident-42.tar.gz"))) {
- *     System.out.println(capture.answers().headline());
+ *     CaptureHistory cluster = capture.clusters().get(0);
+ *     capture.committedVoters(cluster).forEach(System.out::println);
+ *     capture.clusterIdCheck(cluster).forEach(System.out::println);
  * }
  * }</pre>
  *
@@ -107,6 +112,38 @@ public final class KraftAudit implements AutoCloseable {
     /** The clusters that were found. */
     public List<CaptureHistory> clusters() {
         return capture.clusters();
+    }
+
+    /**
+     * The committed voters (KIP-1204) at every high watermark for which the copies prove them, in ascending order.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<CommittedSpan> committedVoters(CaptureHistory cluster) throws IOException {
+        return table(cluster).committed();
+    }
+
+    /**
+     * The node ids of the committed voters at one high watermark; empty if the copies do not prove them.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public Optional<List<Integer>> committedVoters(CaptureHistory cluster, long highWatermark) throws IOException {
+        return table(cluster).committedAt(highWatermark);
+    }
+
+    /**
+     * The check of the ClusterIdRecord (KIP-1262) at every high watermark, in ascending order and without a hole.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<ClusterIdSpan> clusterIdCheck(CaptureHistory cluster) throws IOException {
+        return table(cluster).clusterIdCheck();
+    }
+
+    private QuorumTable table(CaptureHistory cluster) throws IOException {
+        return QuorumTable.of(Rules.checkQuorum(capture).stream().filter(report -> report.cluster() == cluster).findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("the cluster is not one of this capture")));
     }
 
     /** Applies every rule. Each call does all the work again, so keep the result. */

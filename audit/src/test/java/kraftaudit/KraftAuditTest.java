@@ -3,22 +3,60 @@ package kraftaudit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.changes.LoggedChange;
+import kraftaudit.audit.report.Product;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** kraft-audit as another program uses it: an example for each question. */
 class KraftAuditTest {
+    /** The expected voters are what the live quorum said, according to each sample's about.md. */
+    @Test
+    void whoTheCommittedVotersWere() throws Exception {
+        try (KraftAudit capture = KraftAudit.read(Samples.folder("reconfiguration"))) {
+            CaptureHistory cluster = capture.clusters().get(0);
+            assertEquals(Optional.of(List.of(1)), capture.committedVoters(cluster, 16));
+            assertEquals(Optional.of(List.of(1, 2, 3)), capture.committedVoters(cluster, 76));
+        }
+        try (KraftAudit capture = KraftAudit.read(Samples.folder("lost-voter-change").resolve("node1"))) {
+            assertEquals(Optional.empty(), capture.committedVoters(capture.clusters().get(0), 56), "written, and then lost");
+        }
+        try (KraftAudit capture = KraftAudit.read(Samples.folder("split-quorum"))) {
+            assertEquals(Optional.empty(), capture.committedVoters(capture.clusters().get(0), 689), "two quorums reached it");
+        }
+    }
+
+    @Test
+    void theExampleOfTheManualCompilesAndPrintsWhatItShows(@TempDir Path folder) throws Exception {
+        String page = Files.readString(Path.of("../docs/library.md"));
+        Path source = Files.writeString(folder.resolve("Voters.java"), block(page, "java"));
+        Process java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+            System.getProperty("java.class.path"), source.toString(), Samples.folder("cluster-id-at-upgrade").toString())
+            .redirectErrorStream(true).start();
+        String printed = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(block(page, "text").lines().toList(), printed.lines().toList());
+        assertTrue(block(page, "xml").contains("<version>" + Product.THIS.version() + "</version>"));
+    }
+
+    private static String block(String page, String language) {
+        return page.split("```" + language + "\\R")[1].split("```")[0];
+    }
+
     @Test
     void whatHappened() throws Exception {
         try (KraftAudit capture = KraftAudit.read(Samples.folder("lost-voter-change"))) {

@@ -17,12 +17,20 @@ import kraftaudit.audit.rules.Rules;
  * @param count    1, unless it also stands for the further findings of its rule and severity, which were not kept
  * @param assessments what its rule knew beyond the message; if there are none, the severity and the rule's page decide. Programs
  *                 read the result in {@link Diagnosis}
+ * @param nodes    ids of the nodes that its subject names, which need not be the node whose copy shows it; often empty
  */
 @SuppressWarnings("exports")
 public record Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found, long count,
-                      List<Assessment> assessments) {
+                      List<Assessment> assessments, List<Integer> nodes) {
     public Finding {
         assessments = List.copyOf(assessments);
+        nodes = List.copyOf(nodes);
+    }
+
+    /** A finding whose subject names no node. */
+    public Finding(Rule rule, Severity severity, Where where, String subject, String expected, String found, long count,
+        List<Assessment> assessments) {
+        this(rule, severity, where, subject, expected, found, count, assessments, List.of());
     }
 
     /** A finding without assessments. */

@@ -64,9 +64,19 @@ public final class Verdict {
     @SuppressWarnings("exports")
     public void broken(Severity severity, Where where, String subject, String expected, String found,
         List<Assessment> assessments) {
+        add(severity, where, subject, expected, found, assessments, List.of());
+    }
+
+    /** A finding with the rule's own severity, whose subject names some nodes. */
+    public void brokenBy(List<Integer> nodes, Where where, String subject, String expected, String found) {
+        add(rule.severity(), where, subject, expected, found, List.of(), nodes);
+    }
+
+    private void add(Severity severity, Where where, String subject, String expected, String found, List<Assessment> assessments,
+        List<Integer> nodes) {
         Severity capped = tentative && severity.atLeast(Severity.IRREGULAR) ? Severity.IRREGULAR : severity;
         String words = tentative ? END_OF_CLAUSE.matcher(found).replaceFirst(" (provisional)$0") : found;
-        Finding finding = new Finding(rule, capped, where, subject, expected, words, 1, assessments);
+        Finding finding = new Finding(rule, capped, where, subject, expected, words, 1, assessments, nodes);
         if (findings.size() < FINDINGS_KEPT) {
             findings.add(finding);
             return;
@@ -98,7 +108,7 @@ public final class Verdict {
             Finding first = firstOfMore.get(severity);
             findings.add(new Finding(rule, severity, first.where(), first.subject(), first.expected(),
                 first.found() + (count > 1 ? "; and " + (count - 1) + " more findings of this rule, none graver" : ""), count,
-                assessmentsOfMore.get(severity)));
+                assessmentsOfMore.get(severity), first.nodes()));
         });
         more.clear();
         if (!findings.isEmpty()) {

@@ -129,7 +129,7 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN End of the log: .* The rule is also broken on controller 2\\..*"));
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN End of the log: .* Something similar shows on controller 2\\..*"));
     }
 
     @Test
@@ -171,9 +171,10 @@ class HalfCopiedTest {
             cut(node, 4728);
         }
         String report = run(1, "audit", "--high-watermark", "77@1", folder);
-        assertTrue(report.startsWith("ACT NOW Committed records 61 to 76: in no copy here"), report);
+        assertTrue(report.matches("ACT NOW Committed records are missing .* records 61 to 76: in no copy here.*"), report);
         String branch = run(1, "audit", "--high-watermark", "56@3", Samples.folder("lost-voter-change").resolve("node1"));
-        assertTrue(branch.startsWith("ACT NOW Committed record 55: in no copy here: it was written in epoch 3"), branch);
+        assertTrue(branch.matches("ACT NOW Committed records are missing .* 55: in no copy here: it was written in epoch 3.*"),
+            branch);
     }
 
     /** Node 2 led epoch 2 from offset 76 on. */

@@ -28,7 +28,8 @@ record CaseFolder(Path folder, List<Path> paths, WindowServices services) {
              Archives archives = new Archives(services.limits())) {
             Set<Path> packed = paths.stream().filter(Archives::isArchive).collect(Collectors.toSet());
             List<String> commandLine = Stream.concat(Stream.of("gui"), paths.stream().map(Path::toString)).toList();
-            RunFacts facts = RunFacts.begin(commandLine, Instant.now(), paths, Optional.empty(), Optional.empty(), packed);
+            RunFacts facts = RunFacts.begin(commandLine, Instant.now(), paths, Optional.empty(), Optional.empty(), packed)
+                .readWith(services.options());
             CaptureInput capture = Pipe.load(CaptureFinder.findGiven(archives.given(paths)), services.settings(),
                 Pipe.Progress.NONE, true);
             AuditReport report = Rules.check(capture);

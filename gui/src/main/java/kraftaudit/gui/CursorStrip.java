@@ -45,7 +45,7 @@ final class CursorStrip extends HBox {
         fact("Committed voters", committed.map(span -> QuorumWords.voters(span) + " ("
             + span.status().map(EntryWords::word).orElse("by configuration") + ")").orElse("unknown"), false);
         Optional<QuorumRow> row = explorer.quorumAt(h).filter(its -> its.facts().isPresent());
-        fact("Cluster id record", row.map(its -> QuorumWords.cells(its).clusterId()).orElse("not examined"),
+        fact("Cluster id record", row.map(QuorumWords::check).orElse("not examined"),
             row.flatMap(QuorumRow::facts).filter(known -> known.check().fails()).isPresent());
     }
 

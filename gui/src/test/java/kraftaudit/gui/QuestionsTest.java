@@ -207,7 +207,7 @@ class QuestionsTest {
         opened.unfold();
         assertTrue(opened.entries().stream().noneMatch(entry -> entry instanceof Entry.Changed changed
             && changed.change().offset() == 54), "the diagnosis tells it, and nothing else does");
-        assertTrue(opened.words("cursor").contains("Committed voters\n1, 2, 3 (proven)\nCluster id record\nnot required"));
+        assertTrue(opened.words("cursor").contains("Committed voters\n1, 2, 3 (proven)\nCluster id record\nnot applicable"));
 
         ChangeEntry lost = opened.rows(tables().changes(), rows -> !rows.isEmpty()).stream()
             .filter(row -> row.status() == Status.LOST).findFirst().orElseThrow();

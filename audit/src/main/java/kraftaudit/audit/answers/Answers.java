@@ -10,6 +10,7 @@ import java.util.Set;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Assessment;
@@ -80,6 +81,16 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
 
     private static String lead(Triage triage) {
         return triage.diagnoses().isEmpty() ? Sources.allClear(triage.examined()) : triage.diagnoses().get(0).summary();
+    }
+
+    /** The same answers, with options such as {@code --stopped} in each command of the plan that reads the copies again. */
+    public Answers readWith(List<String> options) {
+        String copies = NextCommand.paths(List.of(), options);
+        List<PlanStep> plan = triage.plan().stream().map(step -> new PlanStep(step.number(), step.action(), step.clusterId(),
+            step.nodes(), step.text(), step.commands().stream().map(command -> NextCommand.filled(command, copies)).toList()))
+            .toList();
+        return new Answers(headline, worst, clusters, shared, told,
+            new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script()));
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

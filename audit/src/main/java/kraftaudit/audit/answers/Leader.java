@@ -1,5 +1,6 @@
 package kraftaudit.audit.answers;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,8 @@ import kraftaudit.reader.event.Place;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 
 /**
  * The leader of an epoch, and what names it.
@@ -40,6 +41,12 @@ public record Leader(int id, int epoch, OptionalLong offset, long timestamp, Str
         }
         history.copies().forEach(copy -> named(copy).ifPresent(leader -> leaders.putIfAbsent(leader.epoch(), leader)));
         return leaders;
+    }
+
+    /** The first leader of a later epoch that wrote to a branch. */
+    public static Optional<Leader> after(CaptureHistory history, Branch branch, int epoch) {
+        return all(history, branch).values().stream().filter(leader -> leader.epoch() > epoch && leader.offset().isPresent())
+            .min(Comparator.comparingInt(Leader::epoch));
     }
 
     /** The leader that a copy's quorum-state names. */

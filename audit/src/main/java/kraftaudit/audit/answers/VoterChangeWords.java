@@ -1,6 +1,5 @@
 package kraftaudit.audit.answers;
 
-import java.util.Comparator;
 import java.util.Optional;
 import kraftaudit.replay.CaptureHistory;
 
@@ -16,9 +15,7 @@ final class VoterChangeWords {
     }
 
     static String lost(CaptureHistory history, Transition change) {
-        Optional<Leader> next = history.main().stream().flatMap(main -> Leader.all(history, main).values().stream())
-            .filter(leader -> leader.epoch() > change.appended().epoch() && leader.offset().isPresent())
-            .min(Comparator.comparingInt(Leader::epoch));
+        Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
         String what = LastChange.what(change);
         return "The voter change at offset " + change.offset() + (what.isEmpty() ? "" : " (" + what + ")") + " was lost: "
             + written(change) + next.map(leader -> ", and leader " + leader.id() + " took over without it.")

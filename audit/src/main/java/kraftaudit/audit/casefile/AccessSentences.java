@@ -1,8 +1,9 @@
 package kraftaudit.audit.casefile;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.words.Names;
@@ -17,31 +18,41 @@ import kraftaudit.replay.access.ResourceType;
 /** An {@link AccessSummary} in plain words. */
 public final class AccessSentences {
     private static final int NAMED = 4;
+    private static final int RIGHTS_NAMED = 3;
 
     private AccessSentences() {
     }
 
-    /** Who gained and lost access, for page one. */
-    public static String brief(AccessSummary access) {
+    /** Who gained and lost which rights, as the names and values of page one. */
+    public static List<List<String>> brief(AccessSummary access) {
         if (access.changes().isEmpty()) {
-            return access.atEnd().isPresent() ? "No access rule was added or removed in the records that were examined."
-                : "The copies do not show the access rules.";
+            return List.of(List.of("Access", access.atEnd().isPresent()
+                ? "No access rule was added or removed in the records that were examined."
+                : "The copies do not show the access rules."));
         }
-        List<String> sentences = new ArrayList<>();
-        List<String> gained = access.principals(true);
-        List<String> newcomers = access.newcomers();
-        if (gained.size() > NAMED && !newcomers.isEmpty() && newcomers.size() < gained.size()) {
-            sentences.add("Gained access for the first time: " + some(newcomers) + ". Gained further rights: "
-                + some(gained.stream().filter(principal -> !newcomers.contains(principal)).toList()) + ".");
-        } else {
-            sentences.add("Gained access: " + some(gained) + ".");
-        }
-        sentences.add("Lost access: " + some(access.principals(false)) + ".");
+        List<List<String>> facts = new ArrayList<>();
+        facts.add(List.of("Gained access", rights(access, true)));
+        facts.add(List.of("Lost access", rights(access, false)));
         long unknown = access.changes().stream().filter(change -> change.principal().isEmpty()).count();
         if (unknown > 0) {
-            sentences.add("The copies do not show whom " + Names.count(unknown, "removed rule") + " concerned.");
+            facts.add(List.of("Unknown", "The copies do not show whom " + Names.count(unknown, "removed rule") + " concerned."));
         }
-        return String.join(" ", sentences);
+        return facts;
+    }
+
+    /** The first few, beginning with those of principals that had no rule before. */
+    private static String rights(AccessSummary access, boolean gained) {
+        Set<String> newcomers = Set.copyOf(access.newcomers());
+        List<String> rights = access.changes().stream()
+            .filter(change -> change.principal().isPresent() && change.gains() == gained)
+            .sorted(Comparator.comparing(change -> !newcomers.contains(change.principal().orElseThrow())))
+            .map(change -> change.principal().orElseThrow() + " " + what(change)).distinct().toList();
+        if (rights.isEmpty()) {
+            return "Nobody.";
+        }
+        int more = rights.size() - RIGHTS_NAMED;
+        return String.join("; ", rights.subList(0, Math.min(RIGHTS_NAMED, rights.size())))
+            + (more > 0 ? "; and " + Names.number(more) + " more, which access-changes.csv lists." : ".");
     }
 
     private static String some(List<String> principals) {
@@ -72,7 +83,7 @@ public final class AccessSentences {
             .orElse(time);
     }
 
-    /** Such as {@code may read topic orders}. */
+    /** Such as {@code gained READ on topic orders}. */
     public static String what(AccessSummary.Change change) {
         String doubt = change.status().filter(status -> status != Status.PROVEN).isPresent() ? " (not proven committed)" : "";
         if (change.change().acl().isEmpty()) {
@@ -81,13 +92,13 @@ public final class AccessSentences {
         Acl acl = change.change().acl().get();
         String verb;
         if (acl.allows()) {
-            verb = change.change().added() ? "gained: " : "lost: ";
+            verb = change.change().added() ? "gained " : "lost ";
         } else {
-            verb = change.change().added() ? "is now denied: " : "is no longer denied: ";
+            verb = change.change().added() ? "is now denied " : "is no longer denied ";
         }
         String host = acl.binding().host().equals(Hosts.ANY) ? "" : " from " + acl.binding().host();
         String operation = Operation.of(acl.binding().operation()).map(known -> known == Operation.ALL ? "all operations"
-            : known.name().toLowerCase(Locale.ROOT).replace('_', ' ')).orElse("an unknown operation");
+            : known.name()).orElse("an unknown operation");
         return verb + operation + " on " + resource(acl.resource()) + host + doubt;
     }
 

@@ -71,14 +71,9 @@ public record AccessSummary(Optional<List<Acl>> atEnd, Set<String> atStart, List
             .noneMatch(hole -> hiding.contains(hole.reason()));
     }
 
-    /** Those who gained or lost a right, in the order of their first such change. */
-    public List<String> principals(boolean gained) {
-        return changes.stream().filter(change -> change.gains() == gained).flatMap(change -> change.principal().stream())
-            .distinct().toList();
-    }
-
     /** Those who gained a right and had no ACL when the period began. */
     public List<String> newcomers() {
-        return principals(true).stream().filter(principal -> !atStart.contains(principal)).toList();
+        return changes.stream().filter(Change::gains).flatMap(change -> change.principal().stream()).distinct()
+            .filter(principal -> !atStart.contains(principal)).toList();
     }
 }

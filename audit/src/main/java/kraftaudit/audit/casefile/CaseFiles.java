@@ -7,6 +7,7 @@ import java.util.Optional;
 public final class CaseFiles {
     /** In the order in which a reader is likely to need them. */
     public static final List<Entry> ALL = List.of(
+        always("columns.html", "What each column of the CSV files means."),
         always("quorum.csv", "The table of page one, with every row."),
         always("diagnoses.csv", "What is wrong, the most urgent first."),
         always("plan.csv", "What to do, in order."),

@@ -5,19 +5,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.MetadataVersions;
-import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.ClusterIdCheck;
+import kraftaudit.audit.quorum.ClusterIdWords;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
 import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.Status;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {
@@ -127,11 +133,16 @@ public final class QuorumSentences {
             text += unprovenTail(known.get(known.size() - 1));
         }
         if (!where(Facts::disputed).isEmpty()) {
-            text += " FAILED: two groups of voters committed different records.";
+            text += Split.all(cluster.report().cluster()).stream().map(split -> " " + split.sentence())
+                .collect(Collectors.joining());
         }
-        int lost = cluster.table().lost().size();
-        return text + (lost == 0 ? "" : " " + Names.count(lost, "further change") + Names.verb(lost, "was", "were")
-            + " written and then lost.");
+        List<QuorumLine> lost = QuorumLines.all(cluster.table()).stream()
+            .filter(line -> line.aside().filter(change -> change.status() == Status.LOST).isPresent()).toList();
+        if (lost.isEmpty()) {
+            return text;
+        }
+        return text + (lost.size() == 1 ? " One change was written and then lost: " : " " + Names.number(lost.size())
+            + " changes were written and then lost, the latest being ") + lost.get(lost.size() - 1).change() + ".";
     }
 
     /** The voters of a row are proven by their own record. Later records need a proof of their own. */
@@ -153,36 +164,22 @@ public final class QuorumSentences {
         return examined.stream().filter(row -> test.test(row.facts().orElseThrow())).toList();
     }
 
-    /** @param present what the audit says about the end of the log, whatever the period */
-    public String clusterId(Readiness present) {
+    /** The result of the cluster id check, and what it rests on. */
+    public String clusterId() {
         Profile profile = cluster.report().analysis().profile();
-        String numbers = Lookalikes.found(profile).map(found -> " The record was " + found + ".").orElse("");
-        List<QuorumRow> failed = where(facts -> facts.check().fails());
-        if (!failed.isEmpty()) {
-            QuorumRow first = failed.get(0);
-            return "FAILED" + When.text(" from ", first.from()) + ": " + QuorumWords.note(first) + "."
-                + (profile.tentative() && numbers.isEmpty() ? " This is provisional: no released Kafka writes the record yet, "
-                    + "and the audit assumes that it is required from " + level(profile) + " on." : numbers);
+        QuorumTable table = cluster.table();
+        String summary = capitalised(ClusterIdWords.summary(table)) + ".";
+        Optional<String> numbers = Lookalikes.found(profile);
+        if (numbers.isPresent()) {
+            return summary + " The record was " + numbers.get() + ".";
         }
-        if (present.state() == Readiness.State.BROKEN) {
-            return "FAILED: a rule about the cluster id is broken; see the findings." + numbers;
+        boolean recorded = !where(facts -> facts.clusterId().isPresent()).isEmpty();
+        if (recorded && !ClusterIdWords.fails(table)) {
+            boolean compared = !where(facts -> facts.check() == ClusterIdCheck.MATCHES).isEmpty();
+            return summary + (compared ? " The recorded id matches that of all copied nodes." : "");
         }
-        List<QuorumRow> unknown = where(facts -> facts.check() == ClusterIdCheck.UNKNOWN);
-        if (unknown.size() == examined.size()) {
-            return "Undecided: the copies show no metadata.version for this period."
-                + (present.state() == Readiness.State.RECORDED ? " The files hold " + present.reason() + "." : "");
-        }
-        String scope = unknown.isEmpty() ? "Passed at every examined moment"
-            : "Undecided in " + Names.count(unknown.size(), "row") + " of the table, and passed in the others";
-        List<QuorumRow> recorded = where(facts -> facts.clusterId().isPresent());
-        if (recorded.isEmpty()) {
-            return scope + ", with no id to compare: the cluster's metadata.version does not require a cluster id record yet. "
-                + "It is "
-                + (profile.provisional() ? "expected to be " : "") + "required from " + level(profile) + " on.";
-        }
-        boolean compared = recorded.get(0).facts().orElseThrow().check() == ClusterIdCheck.MATCHES;
-        return scope + ": the cluster id is recorded wherever it is required"
-            + (compared ? ", and matches all copied nodes." : ".") + numbers;
+        return summary + (profile.provisional() ? " No released Kafka writes the record yet; the audit assumes that it is"
+            : " The record is") + " required from " + level(profile) + " on.";
     }
 
     private static String level(Profile profile) {

@@ -131,7 +131,7 @@ final class AuditCommand extends CaptureCommand {
     private Optional<String> examiner = Optional.empty();
 
     @Option(names = "--date", paramLabel = "YYYY-MM-DD", converter = DateConverter.class,
-        description = "--output: date of the audit, for the first page of the report; without it, only the manifest has one")
+        description = "--output: date of the audit, for the report (default: that of SOURCE_DATE_EPOCH, or else today, in UTC)")
     private Optional<LocalDate> date = Optional.empty();
 
     @Option(names = "--each", description =
@@ -165,13 +165,15 @@ final class AuditCommand extends CaptureCommand {
     public List<String> others() {
         return List.of(
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",
-            "--output DIR: report.txt, report.html, outcomes.csv (the CSV), findings.csv (only the findings, with a column "
+            "--output DIR: report.txt, report.html, columns.html, outcomes.csv (the CSV), findings.csv (only the findings, with "
+                + "a column "
                 + "locator), incidents.csv, coverage.csv, gaps.csv, "
                 + "diagnoses.csv, plan.csv, quorum.csv, access-changes.csv, evidence.csv, evidence.sha256, "
                 + "voters.csv, timeline.csv, report.json, report.sarif, timeline.svg, manifest.json, manifest.sha256; "
                 + "with text logs logs.csv, with --with-access access.csv, "
                 + "with --with-state state.csv, with --with-changes changes.csv and changes.txt. Everything but the manifest is "
-                + "the same for the same input and version. With --each: captures/NAME/ holds a case folder for each capture; "
+                + "the same for the same input, version and date. With --each: captures/NAME/ holds a case folder for each "
+                + "capture; "
                 + "summary.txt, summary.csv, summary.json, outcomes.csv and findings.csv cover all of them, with a column "
                 + "capture.");
     }
@@ -207,6 +209,9 @@ final class AuditCommand extends CaptureCommand {
         }
         if (date.isPresent() && folder.isEmpty()) {
             throw new WrongUsage("--date goes with --output");
+        }
+        if (date.isEmpty() && folder.isPresent()) {
+            date = DateConverter.ofEpoch(System.getenv("SOURCE_DATE_EPOCH"));
         }
         if ((overwrite || caseName.isPresent() || examiner.isPresent()) && folder.isEmpty()) {
             throw new WrongUsage((overwrite ? "--overwrite" : caseName.isPresent() ? "--case" : "--examiner")
@@ -283,7 +288,8 @@ final class AuditCommand extends CaptureCommand {
             }
             Set<Path> packed = writing.isPresent() ? paths.stream().filter(Archives::isArchive).collect(Collectors.toSet())
                 : Set.of();
-            RunFacts facts = RunFacts.begin(args, started, paths, caseName, examiner, packed).dated(date);
+            RunFacts facts = RunFacts.begin(args, started, paths, caseName, examiner, packed).dated(date)
+                .readWith(readingOptions());
             CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
             List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
             if (periods.stream().anyMatch(one -> one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to())) {
@@ -372,8 +378,8 @@ final class AuditCommand extends CaptureCommand {
         print(switch (format) {
             case TEXT -> text(capture, report);
             case CSV -> AuditCsv.render(report, output().csvRaw());
-            case JSON -> Json.write(Documents.audit(report));
-            case SARIF -> Sarif.render(report);
+            case JSON -> Json.write(Documents.audit(report, readingOptions()));
+            case SARIF -> Sarif.render(report, readingOptions());
         });
         return exitCode(report, failOn);
     }

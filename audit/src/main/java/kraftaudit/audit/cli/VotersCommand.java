@@ -10,6 +10,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
+import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.VotersText;
 import kraftaudit.audit.rules.Rules;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
 /** Committed voters at every high watermark. */
 @Command(addMethodSubcommands = false, name = "voters", header = "who the committed voters were at each high watermark",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit voters [options] PATH...",
-    description = {"", "Committed voters for every high watermark, with the proof of each set; --at for one high watermark.",
+    description = {"", "The committed voters and the cluster id check at every high watermark; --at for a single one.",
         "High watermark h means that every record at an offset below h is committed.", ""},
     footer = {"", "Examples:", "  kraft-audit voters /captures/incident-42",
     "  kraft-audit voters --at 120 --format csv node1 node2 node3", "  kraft-audit voters --at 02:13 /captures/incident-42",
@@ -33,9 +34,12 @@ final class VotersCommand extends CaptureCommand {
     @Mixin
     private AtOption at;
 
-    @Option(names = "--table", description = "the central table of a case folder: for each stretch of time, the committed "
-        + "voters, the metadata.version, the cluster id check and the result")
+    @Option(names = "--table", description = "the central table of a case folder, in which each new metadata.version "
+        + "begins a row too")
     private boolean table;
+
+    @Option(names = "--details", description = "text: also show each voter's address and each proof, with its file and position")
+    private boolean details;
 
     @Override
     public List<String> columns() {
@@ -65,28 +69,31 @@ final class VotersCommand extends CaptureCommand {
             .mapToLong(s -> s.to()).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
-        if (table) {
-            print(table(capture, high));
-            return ExitCode.NOTHING;
-        }
         print(switch (format.format()) {
-            case TEXT -> VotersText.render(capture, high, output().style());
-            case CSV -> VotersCsv.render(capture, high, output().csvRaw());
-            case JSON -> Json.write(Documents.voters(capture, high));
+            case TEXT -> text(capture, high);
+            case CSV -> table ? document(capture, high).csv(output().csvRaw())
+                : VotersCsv.render(capture, high, output().csvRaw());
+            case JSON -> Json.write(table ? document(capture, high) : Documents.voters(capture, high));
         });
         return ExitCode.NOTHING;
     }
 
-    private String table(CaptureInput capture, OptionalLong highWatermark) throws IOException {
+    private String text(CaptureInput capture, OptionalLong highWatermark) throws IOException {
+        Page page = new QuorumText(output().style(), highWatermark, table).of(tables(capture));
+        return details ? page.blank() + VotersText.render(capture, highWatermark, output().style())
+            : page.line(0, 2, "--details shows each proof with its file and position, and what it assumes.").toString();
+    }
+
+    private static QuorumDocument document(CaptureInput capture, OptionalLong highWatermark) throws IOException {
+        return QuorumDocument.of(tables(capture).stream()
+            .map(whole -> highWatermark.isPresent() ? whole.at(highWatermark.getAsLong()) : whole).toList());
+    }
+
+    private static List<QuorumTable> tables(CaptureInput capture) throws IOException {
         List<QuorumTable> tables = new ArrayList<>();
-        for (ClusterReport cluster : Rules.check(capture).clusters()) {
-            QuorumTable whole = QuorumTable.of(cluster);
-            tables.add(highWatermark.isPresent() ? whole.at(highWatermark.getAsLong()) : whole);
+        for (ClusterReport cluster : Rules.checkQuorum(capture)) {
+            tables.add(QuorumTable.of(cluster));
         }
-        return switch (format.format()) {
-            case TEXT -> QuorumText.render(tables, output().style());
-            case CSV -> QuorumDocument.of(tables).csv(output().csvRaw());
-            case JSON -> Json.write(QuorumDocument.of(tables));
-        };
+        return tables;
     }
 }

@@ -39,10 +39,19 @@ public final class FindingWords {
         return place.isEmpty() ? place.copy() : place.text();
     }
 
+    /** The values that were found, and their place, as a sentence below a summary. */
+    static String detail(Finding finding) {
+        return "In detail: " + clauseWithPlace(finding) + ".";
+    }
+
+    private static String clauseWithPlace(Finding finding) {
+        String place = where(finding);
+        return what(finding) + (place.isEmpty() || place.equals(finding.subject()) ? "" : " (" + place + ")");
+    }
+
     /** A whole sentence with the place. Names such as {@code node1} and {@code metadata.version} keep their small letter. */
     static String sentence(Finding finding) {
-        String place = where(finding);
-        String clause = what(finding) + (place.isEmpty() || place.equals(finding.subject()) ? "" : " (" + place + ")");
+        String clause = clauseWithPlace(finding);
         return clause.matches("(?s)[a-z]+[ :].*") ? IncidentWords.sentence(clause) : clause + ".";
     }
 }

@@ -115,10 +115,10 @@ final class Group {
         if (!others.isEmpty()) {
             boolean same = !onlyByRule
                 || alike.stream().flatMap(member -> member.finding().stream()).map(Finding::found).distinct().count() <= 1;
-            return (same ? " The same goes for " : " The rule is also broken on ") + names.apply(others) + ".";
+            return (same ? " The same goes for " : " Something similar shows on ") + names.apply(others) + ".";
         }
         long further = alike.stream().flatMap(member -> member.finding().stream()).mapToLong(Finding::count).sum() - 1;
-        return further > 0 && onlyByRule ? " The rule is broken in " + Names.count(further, "more place") + "." : "";
+        return further > 0 && onlyByRule ? " It also shows in " + Names.count(further, "more place") + "." : "";
     }
 
     private static List<String> why(List<Assessment> all) {

@@ -18,7 +18,6 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.health.Incident;
 
 /** Groups the findings of a report by root cause, and ranks the groups. */
@@ -117,30 +116,30 @@ final class Grouping {
             assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions);
     }
 
-    /** From the severity and the rule's page. All such findings of a rule are one diagnosis. */
+    /** From {@link QuorumFaults}, or else from the rule's page. All such findings of a rule are one diagnosis. */
     private List<Assessment> byDefault(Finding finding, Optional<ClusterReport> cluster) {
+        Scene scene = new Scene(finding, cluster);
+        Optional<Assessment> known = QuorumFaults.of(scene);
+        if (known.isPresent()) {
+            return List.of(known.get());
+        }
         RulePage page = pages.computeIfAbsent(finding.ruleId(), id -> RulePage.of(finding.rule()));
         Urgency urgency = page.urgencies().get(finding.severity());
         if (urgency == null) {
             return List.of();
         }
-        Optional<CopyHistory> copy = cluster.flatMap(one -> one.cluster().copy(finding.where().copy()));
-        List<Integer> node = copy.stream().flatMapToInt(one -> one.id().nodeId().stream()).boxed().toList();
-        Assessment assessment = Assessment.of(urgency, finding.ruleId(), "").about(node)
-            .at(finding.where().timestamp().orElse(-1)).because("It breaks the rule \"" + finding.rule()
-            .title() + "\"; `kraft-audit explain " + finding.ruleId()
-                + "` says what can cause that.");
+        Assessment assessment = Assessment.of(urgency, finding.ruleId(), "").about(scene.node())
+            .at(finding.where().timestamp().orElse(-1)).because(page.causes());
         String advice = String.join(" ", page.section("What to do"));
         if (finding.severity() == Severity.NOTE) {
             return List.of(assessment.as(Role.DETAIL));
         } else if (advice.isEmpty()) {
             return List.of(assessment);
         }
-        // What an earlier capture shows is no reason to keep a node down today, and neither is a copy of an unknown node.
-        boolean current = !node.isEmpty() && cluster.get().cluster().series().isCurrent(copy.get().id().name());
-        Action.Type type = page.action().holdsBack() && !current && !page.allNodes() ? Action.Type.CHECK : page.action();
+        boolean unfounded = page.action().holdsBack() && !scene.isOfCurrentCopy() && !page.allNodes();
+        Action.Type type = unfounded ? Action.Type.CHECK : page.action();
         boolean onNode = !page.allNodes() && type != Action.Type.ADMINISTER;
-        return List.of(assessment.needs(Action.of(type, onNode ? node : List.of(), advice)));
+        return List.of(assessment.needs(Action.of(type, onNode ? scene.node() : List.of(), advice)));
     }
 
     /** The most urgent first. Among equals the worse incident comes first, and otherwise the graver finding. */

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +30,8 @@ import kraftaudit.audit.analysis.Urgency;
 public record RulePage(String text, Map<Severity, Urgency> urgencies, Action.Type action, boolean allNodes,
     boolean settledByRecovery) {
     private static final Pattern SETTINGS = Pattern.compile("(?m)^<!-- (.*) -->\\n");
+    /** That of a word which is capitalised only because it comes first. */
+    private static final Pattern FIRST_CAPITAL = Pattern.compile("^(?!Kafka|ZooKeeper)[A-Z](?=[a-z]*[ ,])");
     /** A blank line, or the next step of a list. */
     private static final Pattern PARAGRAPH = Pattern.compile("\n\n|\n(?=[0-9]+\\. )");
 
@@ -62,6 +65,12 @@ public record RulePage(String text, Map<Severity, Urgency> urgencies, Action.Typ
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /** The first paragraph of "What breaks it", as a reason; empty if the page has none. */
+    List<String> causes() {
+        return section("What breaks it").stream().limit(1).map(causes -> "What can cause this: "
+            + FIRST_CAPITAL.matcher(causes).replaceFirst(letter -> letter.group().toLowerCase(Locale.ROOT))).toList();
     }
 
     /** The paragraphs or list items below a heading, each on one line. */

@@ -193,7 +193,7 @@ public final class CompliancePackage {
         }
     }
 
-    /** The files that are the same, byte for byte, in every run on the same input. */
+    /** The files that are the same, byte for byte, in every run on the same input and with the same date. */
     private static Map<String, String> outputs(PeriodTables period, AuditReport report, List<ClusterCase> clusters,
         CaseFile caseFile, Set<String> otherFiles) {
         CaptureInput capture = period.narrowed();
@@ -205,10 +205,10 @@ public final class CompliancePackage {
         }
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
-            + AuditText.render(report, NextCommand.COPIES, Style.PLAIN));
+            + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
         outputs.put("quorum.csv", QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(csvRaw));
         outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, csvRaw));
-        Triage triage = Answers.of(report).triage();
+        Triage triage = Answers.of(report).readWith(caseFile.options()).triage();
         outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, csvRaw));
         outputs.put("plan.csv", TriageTables.planCsv(triage, csvRaw));
         if (capture.analyses().stream().anyMatch(analysis -> analysis.upgrade().isPresent())) {
@@ -224,9 +224,11 @@ public final class CompliancePackage {
         }
         outputs.put("voters.csv", period.voters());
         outputs.put("timeline.csv", TimelineCsv.render(timelines, csvRaw));
-        outputs.put("report.json", Json.write(Documents.audit(report)));
-        outputs.put("report.sarif", Sarif.render(report));
+        outputs.put("report.json", Json.write(Documents.audit(report, caseFile.options())));
+        outputs.put("report.sarif", Sarif.render(report, caseFile.options()));
         outputs.put("timeline.svg", TimelineSvg.svg(timelines, Axis.OFFSET, TIMELINE_WIDTH, Palette.LIGHT));
+        outputs.put("columns.html", AuditHtml.columns(Stream.concat(outputs.keySet().stream(), otherFiles.stream())
+            .collect(Collectors.toSet())));
         Set<String> files = Stream.concat(outputs.keySet().stream(), otherFiles.stream()).collect(Collectors.toSet());
         outputs.put("report.html", AuditHtml.ofCaseFolder(report, timelines, caseFile, period.sections(), clusters, files));
         return outputs;

@@ -3,6 +3,8 @@ package kraftaudit.audit.quorum;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -55,6 +57,24 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
             return Result.FAIL;
         }
         return known.votersAreKnown() && known.check() != ClusterIdCheck.UNKNOWN ? Result.PASS : Result.UNDECIDED;
+    }
+
+    /** The result of the cluster id check alone. */
+    public ClusterIdSpan.Result clusterIdResult() {
+        if (!brokenRules(Family.M).isEmpty()) {
+            return ClusterIdSpan.Result.FAIL;
+        }
+        return switch (facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN)) {
+            case MISSING, DIFFERS, PREMATURE -> ClusterIdSpan.Result.FAIL;
+            case MATCHES, RECORDED -> ClusterIdSpan.Result.PASS;
+            case NOT_REQUIRED -> ClusterIdSpan.Result.NOT_APPLICABLE;
+            case UNKNOWN -> ClusterIdSpan.Result.UNDECIDED;
+        };
+    }
+
+    /** The broken rules about the voters (V) or about the cluster id (M). */
+    List<String> brokenRules(Family family) {
+        return brokenRules.stream().filter(id -> id.startsWith(family.name())).toList();
     }
 
     /** Whether a high watermark is in this row. */

@@ -3,27 +3,33 @@ package kraftaudit.audit.quorum;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.EpochRange;
 
 /**
  * The central table of one cluster.
  *
- * @param rows along the main branch, without overlap or hole; at least one
- * @param lost changes of the voters that were written and never committed
+ * @param rows  along the main branch, without overlap or hole; at least one
+ * @param aside changes of the voters that were lost, or that only another branch has
  */
-public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Transition> lost) {
+public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Transition> aside) {
     /** People give the ends of the log in whole seconds. */
     private static final long SECOND = 1000;
 
     public QuorumTable {
         rows = List.copyOf(rows);
-        lost = List.copyOf(lost);
+        aside = List.copyOf(aside);
     }
 
     /**
@@ -33,14 +39,20 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
      */
     public static QuorumTable of(ClusterReport cluster) throws IOException {
         List<QuorumRow> rows = cluster.cluster().main().isEmpty() ? List.of() : new QuorumRows(cluster).all();
-        List<Transition> lost = Transitions.of(cluster.cluster()).stream().filter(change -> change.status() == Status.LOST)
-            .toList();
-        return new QuorumTable(cluster, rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : rows, lost);
+        CaptureHistory history = cluster.cluster();
+        List<Transition> aside = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream()
+            .filter(change -> change.status() == Status.LOST || !branch.isMain())).toList();
+        return new QuorumTable(cluster, rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : rows, aside);
+    }
+
+    /** The changes of the voters that were written and never committed. */
+    public List<Transition> lost() {
+        return aside.stream().filter(change -> change.status() == Status.LOST).toList();
     }
 
     /** With only the row of one high watermark. */
     public QuorumTable at(long highWatermark) {
-        return new QuorumTable(cluster, rows.stream().filter(row -> row.holds(highWatermark)).toList(), lost);
+        return new QuorumTable(cluster, rows.stream().filter(row -> row.holds(highWatermark)).toList(), aside);
     }
 
     /**
@@ -55,7 +67,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
         QuorumRow newest = rows.get(rows.size() - 1);
         if (oldest.place() == Place.NO_LOG) {
             return new QuorumTable(cluster, List.of(QuorumRow.outsideLog(Place.NO_LOG, since > 0 ? since : -1,
-                until < Long.MAX_VALUE ? until : -1)), lost);
+                until < Long.MAX_VALUE ? until : -1)), aside);
         }
         List<QuorumRow> chosen = new ArrayList<>();
         if (oldest.place() == Place.IN_LOG && (since > 0 && since + SECOND < oldest.from() || until <= oldest.from())) {
@@ -73,7 +85,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
         if (chosen.isEmpty()) {
             chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, -1, -1));
         }
-        return new QuorumTable(cluster, chosen, lost.stream().filter(change -> isIn(change, period)).toList());
+        return new QuorumTable(cluster, chosen, aside.stream().filter(change -> isIn(change, period)).toList());
     }
 
     private static boolean isInTime(QuorumRow row, long since, long until) {
@@ -102,6 +114,52 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
             return time >= period.timeFrom().getAsLong() && time < period.timeTo().orElse(Long.MAX_VALUE);
         }
         return change.offset() >= period.from() && change.offset() < period.to();
+    }
+
+    /** Where the voters are known and the log is proven. High watermarks that two quorums dispute are left out. */
+    public List<CommittedSpan> committed() {
+        List<CommittedSpan> spans = new ArrayList<>();
+        for (QuorumRow row : rows) {
+            row.facts().filter(facts -> facts.votersAreKnown() && !facts.disputed()).ifPresent(facts -> {
+                Branch main = cluster.cluster().main().orElseThrow();
+                List<Integer> voters = List.copyOf(facts.voters().voters().orElseThrow().ids());
+                long first = row.first().orElseThrow();
+                long last = Math.min(row.last().orElseThrow(), main.provenEnd());
+                for (EpochRange open : main.undecidedBeforeGaps()) {
+                    append(spans, new CommittedSpan(first, Math.min(last, open.baseOffset()), voters));
+                    first = Math.max(first, open.endOffset() + 1);
+                }
+                append(spans, new CommittedSpan(first, last, voters));
+            });
+        }
+        return spans;
+    }
+
+    private static void append(List<CommittedSpan> spans, CommittedSpan next) {
+        if (next.first() > next.last()) {
+            return;
+        }
+        int end = spans.size() - 1;
+        boolean goesOn = end >= 0 && spans.get(end).last() + 1 == next.first() && spans.get(end).voters().equals(next.voters());
+        spans.add(goesOn ? new CommittedSpan(spans.remove(end).first(), next.last(), next.voters()) : next);
+    }
+
+    /** The voters of the {@link #committed} span that has a high watermark. */
+    public Optional<List<Integer>> committedAt(long highWatermark) {
+        return committed().stream().filter(span -> span.first() <= highWatermark && highWatermark <= span.last()).findFirst()
+            .map(CommittedSpan::voters);
+    }
+
+    /** The cluster id check at every high watermark of the rows. */
+    public List<ClusterIdSpan> clusterIdCheck() {
+        List<ClusterIdSpan> spans = new ArrayList<>();
+        for (QuorumRow row : rows.stream().filter(inLog -> inLog.first().isPresent()).toList()) {
+            int end = spans.size() - 1;
+            boolean goesOn = end >= 0 && spans.get(end).result() == row.clusterIdResult();
+            spans.add(new ClusterIdSpan(goesOn ? spans.remove(end).first() : row.first().orElseThrow(), row.last().orElseThrow(),
+                row.clusterIdResult()));
+        }
+        return spans;
     }
 
     /** The rows with a result. */

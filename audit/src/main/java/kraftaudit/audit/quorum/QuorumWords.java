@@ -2,43 +2,22 @@ package kraftaudit.audit.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.MetadataVersions;
-import kraftaudit.audit.answers.When;
+import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 
-/** The central table in words, for the terminal and the HTML report. */
+/** The cells of the central table in words. */
 public final class QuorumWords {
-    public static final List<String> HEADER = List.of("from", "until", "high watermarks", "committed voters", "proof",
-        "metadata.version", "cluster id record", "result");
-
     private QuorumWords() {
-    }
-
-    /** The words of a row. Those that do not apply are empty. */
-    public record Cells(String from, String until, String highWatermarks, String voters, String proof, String level,
-        String clusterId, String result) {
-        /** In the order of {@link #HEADER}. */
-        public List<String> all() {
-            return List.of(from, until, highWatermarks, voters, proof, level, clusterId, result);
-        }
-    }
-
-    public static Cells cells(QuorumRow row) {
-        Optional<Facts> facts = row.facts();
-        String result = row.result() == QuorumRow.Result.FAIL ? "FAIL" : plain(row.result());
-        return new Cells(When.text(row.from()), When.text(row.until()), highWatermarks(row),
-            facts.map(known -> voters(known.voters())).orElse(""),
-            facts.map(known -> proof(known.voters())).orElse(missing(row.place())),
-            facts.map(QuorumWords::level).orElse(""), facts.map(known -> check(known.check())).orElse(""),
-            result + (row.brokenRules().isEmpty() ? "" : " (" + English.list(row.brokenRules()) + ")"));
     }
 
     /** Why a row did not pass; empty if it did. */
@@ -54,18 +33,22 @@ public final class QuorumWords {
         if (!facts.votersAreKnown()) {
             reasons.add(whyVotersAreOpen(facts.voters()));
         }
-        switch (facts.check()) {
-            case MISSING -> reasons.add("the metadata.version requires a cluster id record, and there is none");
-            case DIFFERS -> reasons.add("the recorded cluster id differs from that of a node or of an earlier record");
-            case PREMATURE -> reasons.add("the cluster id was recorded before the metadata.version supported it");
-            case UNKNOWN -> reasons.add("the copies do not show the metadata.version or the cluster id record");
-            default -> { }
-        }
+        whyCheckDidNotPass(facts.check()).ifPresent(reasons::add);
         if (!row.brokenRules().isEmpty()) {
             reasons.add(row.brokenRules().size() == 1 ? "rule " + row.brokenRules().get(0) + " is broken"
                 : "rules " + English.and(row.brokenRules()) + " are broken");
         }
         return String.join("; ", reasons);
+    }
+
+    static Optional<String> whyCheckDidNotPass(ClusterIdCheck check) {
+        return switch (check) {
+            case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
+            case DIFFERS -> Optional.of("the recorded cluster id differs from that of a node or of an earlier record");
+            case PREMATURE -> Optional.of("the cluster id was recorded before the metadata.version supported it");
+            case UNKNOWN -> Optional.of("the copies do not show the metadata.version or the cluster id record");
+            case NOT_REQUIRED, MATCHES, RECORDED -> Optional.empty();
+        };
     }
 
     private static String whyVotersAreOpen(VoterSpan span) {
@@ -80,16 +63,18 @@ public final class QuorumWords {
             : "nothing in the copies proves that these voters were committed";
     }
 
-    private static boolean isFormatted(VoterSpan span) {
+    static boolean isFormatted(VoterSpan span) {
         return span.record().filter(cause -> cause.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
     }
 
-    private static String highWatermarks(QuorumRow row) {
-        if (row.first().isEmpty()) {
-            return "";
-        }
-        String first = Names.number(row.first().getAsLong());
-        return row.first().equals(row.last()) ? first : first + " to " + Names.number(row.last().orElseThrow());
+    /** Such as {@code 47 to 70}. */
+    public static String range(long first, long last) {
+        return Names.number(first) + (first == last ? "" : " to " + Names.number(last));
+    }
+
+    /** Such as {@code controllers 1, 2 and 3}. */
+    public static String controllers(List<Integer> ids) {
+        return (ids.size() == 1 ? "controller " : "controllers ") + English.and(ids);
     }
 
     /** Such as {@code 1, 2, 3}. */
@@ -97,18 +82,31 @@ public final class QuorumWords {
         return span.voters().map(set -> set.ids().isEmpty() ? "none" : English.list(List.copyOf(set.ids()))).orElse("unknown");
     }
 
-    private static String proof(VoterSpan span) {
-        if (span.source() == VoterSource.STATIC) {
+    /** What shows that the voters of a row were committed. */
+    static String proof(QuorumRow row) {
+        if (row.facts().isEmpty()) {
+            return "not examined";
+        }
+        VoterSpan span = row.facts().get().voters();
+        if (row.facts().get().disputed()) {
+            return "SPLIT";
+        } else if (!row.brokenRules(Family.V).isEmpty()) {
+            return "FAILS " + English.list(row.brokenRules(Family.V));
+        } else if (span.source() == VoterSource.STATIC) {
             return "static quorum";
         }
-        if (isFormatted(span)) {
-            return "as formatted";
-        }
-        String by = span.proofs().stream().findFirst().map(kind -> " (" + plain(kind) + ")").orElse("");
-        return span.status().map(status -> plain(status) + by).orElse("none");
+        return isFormatted(span) ? "as formatted" : span.status().map(QuorumWords::status).orElse("none");
     }
 
-    private static String missing(QuorumRow.Place place) {
+    static String status(Status status) {
+        return switch (status) {
+            case PROVEN -> "proven";
+            case UNPROVEN -> "not proven";
+            case LOST -> "LOST";
+        };
+    }
+
+    static String missing(QuorumRow.Place place) {
         return switch (place) {
             case BEFORE_CLUSTER -> "before the cluster's first record";
             case BEFORE_LOG -> "before the oldest copied record";
@@ -118,24 +116,34 @@ public final class QuorumWords {
         };
     }
 
-    private static String level(Facts facts) {
+    public static String level(Facts facts) {
         return facts.level().map(level -> MetadataVersions.isKnown(level) ? MetadataVersions.name(level) : "level " + level)
             .orElse(facts.required().isPresent() ? "not set" : "unknown");
     }
 
-    private static String check(ClusterIdCheck check) {
-        return switch (check) {
-            case NOT_REQUIRED -> "not required";
-            case MATCHES -> "recorded, matches all nodes";
-            case RECORDED -> "recorded";
-            case MISSING -> "required, MISSING";
-            case DIFFERS -> "recorded, DIFFERS";
-            case PREMATURE -> "recorded TOO EARLY";
-            case UNKNOWN -> "unknown";
+    /** The result of the cluster id check. */
+    public static String check(QuorumRow row) {
+        return switch (row.clusterIdResult()) {
+            case PASS -> "passes";
+            case NOT_APPLICABLE -> "not applicable";
+            case UNDECIDED -> row.facts().isEmpty() ? "not examined" : "undecided";
+            case FAIL -> switch (row.facts().orElseThrow().check()) {
+                case MISSING -> "FAILS: missing";
+                case DIFFERS -> "FAILS: differs";
+                case PREMATURE -> "FAILS: too early";
+                default -> "FAILS " + English.list(row.brokenRules(Family.M));
+            };
         };
     }
 
-    private static String plain(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    /** Up to which high watermark the log is proven, as a sentence. */
+    public static String provenUpTo(Branch main) {
+        if (main.provenEnd() == 0) {
+            return "Nothing in these copies is proven committed.";
+        }
+        long end = main.held().endOffset();
+        String ofAll = main.provenEnd() <= end ? " of " + Names.number(end) : "";
+        return "The log is proven up to high watermark " + Names.number(main.provenEnd()) + ofAll
+            + (main.undecidedBeforeGaps().isEmpty() ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
     }
 }

@@ -36,9 +36,9 @@ public final class AuditHtml {
     private final Answers answers;
     private final List<ClusterCase> clusters;
 
-    private AuditHtml(AuditReport report, List<ClusterCase> clusters) {
+    private AuditHtml(AuditReport report, List<ClusterCase> clusters, CaseFile caseFile) {
         this.report = report;
-        this.answers = Answers.of(report);
+        this.answers = Answers.of(report).readWith(caseFile.options());
         this.clusters = clusters;
     }
 
@@ -61,7 +61,7 @@ public final class AuditHtml {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-        return new AuditHtml(report, clusters).document(timelines, caseFile, periods, Set.of());
+        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, Set.of());
     }
 
     /**
@@ -72,12 +72,18 @@ public final class AuditHtml {
     @SuppressWarnings("exports")
     public static String ofCaseFolder(AuditReport report, List<Timeline> timelines, CaseFile caseFile,
         List<PeriodSection> periods, List<ClusterCase> clusters, Set<String> files) {
-        return new AuditHtml(report, clusters).document(timelines, caseFile, periods, files);
+        return new AuditHtml(report, clusters, caseFile).document(timelines, caseFile, periods, files);
+    }
+
+    /** The columns.html of a case folder, given the names of its other files. */
+    public static String columns(Set<String> files) {
+        return ColumnsHtml.render(files);
     }
 
     private String document(List<Timeline> timelines, CaseFile caseFile, List<PeriodSection> periods, Set<String> files) {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());
-        page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids);
+        page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
+            caseFile.date().map(date -> "Audit of " + date).orElse(""));
         new PageOneHtml(page, report, answers, clusters).write(caseFile, !files.isEmpty());
         int contents = page.mark();
 

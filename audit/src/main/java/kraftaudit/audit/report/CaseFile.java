@@ -10,14 +10,22 @@ import java.util.Optional;
  * @param name     of the case, as the examiner gave it
  * @param examiner who runs the audit
  * @param captures file names of the PATHs; the manifest has the full paths
- * @param date     of the audit, as the examiner gave it. It is never read from a clock, so that a report can be made again
+ * @param date     of the audit
+ * @param options  with which the capture was read, such as {@code --stopped}; the commands of the plan need them too
  */
-public record CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date) {
+public record CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date,
+    List<String> options) {
     /** Nothing is known. */
     public static final CaseFile NONE = new CaseFile(Optional.empty(), Optional.empty(), List.of());
 
     public CaseFile {
         captures = List.copyOf(captures);
+        options = List.copyOf(options);
+    }
+
+    /** Without options. */
+    public CaseFile(Optional<String> name, Optional<String> examiner, List<String> captures, Optional<LocalDate> date) {
+        this(name, examiner, captures, date, List.of());
     }
 
     /** Without a date. */

@@ -19,8 +19,8 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 
 /** {@code describe} in the layout of {@code kafka-metadata-quorum describe}, followed by the evidence for the answer. */
 public final class DescribeText {
@@ -82,7 +82,9 @@ public final class DescribeText {
         field(page, "LeaderId", answer.leader().map(l -> Integer.toString(l.id())).orElse(UNKNOWN));
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
-        field(page, "HighWatermark", text(answer.answered()));
+        boolean inferred = answer.asked().isEmpty() && answer.answered().isPresent();
+        field(page, "HighWatermark", text(answer.answered())
+            + (inferred ? " (at least; Kafka stores none, so the live one can be higher)" : ""));
         field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
         field(page, "MaxFollowerLagTimeMs", UNKNOWN);
         nodes(page, "CurrentVoters", answer.current().voters().map(DescribeText::voters));
@@ -90,14 +92,14 @@ public final class DescribeText {
             : Optional.of(committed(answer.committed())));
         if (answer.committed() instanceof Description.Empty) {
             CommittedVoters proven = CommittedVoters.of(cluster);
-            field(page, "", "(last proven: " + proven.answer() + ", " + proven.reason() + ")");
+            page.line(NAME, NAME, "(last proven: " + proven.answer() + ", " + proven.reason() + ")");
         }
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
             .map(o -> node(o.id(), o.directoryId().map(Object::toString), List.of())).toList()));
     }
 
     private static void field(Page page, String name, String value) {
-        page.line(0, NAME, (name.isEmpty() ? " " : name + ":") + " ".repeat(NAME - Math.max(1, name.length() + 1)) + value);
+        page.line(0, NAME, name + ":" + " ".repeat(NAME - name.length() - 1) + value);
     }
 
     /** A list on one line if it fits, otherwise one node on each line. */

@@ -210,10 +210,15 @@ public final class Documents {
 
     /** The document of {@code audit}. */
     public static AuditDocument audit(AuditReport report) {
+        return audit(report, List.of());
+    }
+
+    /** @param options with which the capture was read, for the commands of the plan */
+    public static AuditDocument audit(AuditReport report, List<String> options) {
         Counts counts = new Counts(report.count(Outcome.Held.class), report.count(Outcome.Broken.class),
             report.count(Outcome.NotApplicable.class), report.count(Outcome.Undecided.class), report.count(Severity.VIOLATION),
             report.count(Severity.IRREGULAR), report.count(Severity.NOTE));
-        Answers answers = Answers.of(report);
+        Answers answers = Answers.of(report).readWith(options);
         return new AuditDocument(SCHEMA_VERSION, Product.THIS, TriageTables.entries(answers.triage()), answers.triage().plan(),
             answers.triage().examined(), AnswersDocument.of(answers), profile(report.profile()),
             Words.verdict(report, answers.triage()), report.worst(), counts,

@@ -14,6 +14,8 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.words.LossWords;
@@ -24,6 +26,7 @@ import kraftaudit.replay.health.Incident;
 /** The sections of the HTML report about what happened in the period. */
 final class HistoryHtml {
     private static final int TABLE_ROWS = 200;
+    private static final int NOTES = 8;
     private static final int LOSSES = 50;
     private static final int ACCESS_CHANGES = 25;
 
@@ -37,14 +40,20 @@ final class HistoryHtml {
         this.clusters = clusters;
     }
 
-    /** Rows of the central table, and why those that were examined did not pass. */
-    static void rows(HtmlPage page, List<QuorumRow> rows) {
-        List<List<String>> cells = new ArrayList<>(List.of(QuorumWords.HEADER));
-        rows.forEach(row -> cells.add(QuorumWords.cells(row).all()));
-        page.table("central", cells, List.of(), rows.stream().map(row -> row.result().name().toLowerCase(Locale.ROOT)).toList());
-        rows.stream().filter(row -> row.result() == QuorumRow.Result.UNDECIDED || row.result() == QuorumRow.Result.FAIL)
-            .map(row -> (row.result() == QuorumRow.Result.FAIL ? "FAIL: " : "Undecided: ") + QuorumWords.note(row) + ".")
-            .distinct().forEach(note -> page.open("p", "small").text(note).close("p"));
+    /** Lines of the central table, and why those that were examined did not pass. */
+    static void lines(HtmlPage page, List<QuorumLine> lines) {
+        List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "committed voters", "what changed",
+            "proof", "metadata.version", "cluster id check")));
+        lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
+            line.proof(), line.level(), line.check())));
+        page.table("central", cells, List.of(), lines.stream()
+            .map(line -> line.row().map(QuorumRow::result).orElse(QuorumRow.Result.FAIL).name().toLowerCase(Locale.ROOT))
+            .toList());
+        lines.stream().flatMap(line -> line.row().stream())
+            .filter(row -> row.result() == QuorumRow.Result.UNDECIDED || row.result() == QuorumRow.Result.FAIL)
+            .map(row -> (row.result() == QuorumRow.Result.FAIL ? "Fails" : "Undecided") + " at "
+                + QuorumWords.range(row.first().orElseThrow(), row.last().orElseThrow()) + ": " + QuorumWords.note(row) + ".")
+            .limit(NOTES).forEach(note -> page.open("p", "small").text(note).close("p"));
     }
 
     private void heading(ClusterCase cluster) {
@@ -55,16 +64,19 @@ final class HistoryHtml {
 
     /** The tables that are too long for page one. */
     void table() {
-        List<ClusterCase> longer = clusters.stream().filter(cluster -> cluster.table().rows().size() > PageOneHtml.ROWS).toList();
+        List<ClusterCase> longer = clusters.stream().filter(cluster -> {
+            List<QuorumLine> lines = QuorumLines.all(cluster.table());
+            return PageOneHtml.latest(lines).size() < lines.size();
+        }).toList();
         if (longer.isEmpty()) {
             return;
         }
         page.section("table", "The whole table");
         for (ClusterCase cluster : longer) {
             heading(cluster);
-            List<QuorumRow> rows = cluster.table().rows();
-            rows(page, rows.subList(0, Math.min(TABLE_ROWS, rows.size())));
-            more(rows.size() - TABLE_ROWS, "quorum.csv has them all");
+            List<QuorumLine> lines = QuorumLines.all(cluster.table());
+            lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
+            more(lines.size() - TABLE_ROWS, "quorum.csv has them all");
         }
         page.close("section");
     }
@@ -137,7 +149,7 @@ final class HistoryHtml {
         for (ClusterCase cluster : clusters) {
             heading(cluster);
             AccessSummary access = cluster.access();
-            page.element("p", AccessSentences.atEnd(access) + " " + AccessSentences.brief(access));
+            page.element("p", AccessSentences.atEnd(access));
             if (access.changes().isEmpty()) {
                 continue;
             }

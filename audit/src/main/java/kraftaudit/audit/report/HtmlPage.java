@@ -39,14 +39,13 @@ final class HtmlPage {
         td:first-child { white-space: nowrap; }
         .prose td:first-child { white-space: normal; width: 45%; }
         .access td:nth-child(2) { width: 13em; }
-        .central { font-size: .9em; }
-        .central td:first-child { white-space: normal; }
-        .central td:last-child { font-weight: 600; overflow-wrap: normal; }
-        .central td:nth-child(-n+2) { min-width: 6.2em; }
+        .central { font-size: .86em; }
+        .central td:nth-child(2), .central td:nth-child(3) { white-space: nowrap; }
+        .central td:nth-child(3) { font-weight: 600; }
+        .central td:last-child { white-space: nowrap; }
         tr.not_examined { background: #f0f0f0; font-style: italic; }
-        tr.undecided td:last-child { color: #7a4f00; }
-        tr.fail { background: #fdecee; }
-        tr.fail td:last-child { color: #a4132a; }
+        tr.undecided { color: #7a4f00; }
+        tr.fail { background: #fdecee; color: #a4132a; }
         dl { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .8rem; margin: .4rem 0; }
         dt { font-weight: 600; }
         dd { margin: 0; overflow-wrap: anywhere; }
@@ -69,7 +68,10 @@ final class HtmlPage {
           dt { margin-top: .3rem; }
           figure svg { max-width: none; width: 900px; }
         }
-        @page { size: A4; margin: 12mm; }
+        .signatures td { height: 2.3em; }
+        .signatures td:first-child { width: 8em; vertical-align: middle; }
+        @page { size: A4; margin: 12mm 12mm 15mm;
+          @bottom-right { content: "Page " counter(page) " of " counter(pages); font: 8pt sans-serif; } }
         @media print {
           body { max-width: none; padding: 0; font-size: 9pt; line-height: 1.3; }
           h1 { font-size: 15pt; }
@@ -81,7 +83,7 @@ final class HtmlPage {
           header dl { margin: .4rem 0; }
           pre { font-size: 8pt; }
           nav { display: none; }
-          article, tr, figure, .whole { break-inside: avoid; }
+          article, tr, figure, .whole, .signatures { break-inside: avoid; }
           figure { overflow: visible; }
           svg { max-height: 235mm; }
           h2, h3, h4 { break-after: avoid; }
@@ -96,12 +98,14 @@ final class HtmlPage {
     private final StringBuilder html = new StringBuilder(1 << 16);
     private final Map<String, String> sections = new LinkedHashMap<>();
 
-    HtmlPage begin(String title) {
+    /** @param date for the foot of each printed page; it must not need escaping */
+    HtmlPage begin(String title, String date) {
         html.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"
             + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\"/>\n"
             + "<meta name=\"viewport\" content=\"width=device-width\"/>\n<title>").append(escaped(title))
             .append("</title>\n<style>\n")
-            .append(STYLE).append("</style>\n</head>\n<body>\n");
+            .append(STYLE).append("@page { @bottom-left { content: \"").append(date).append("\"; font: 8pt sans-serif; } }\n")
+            .append("</style>\n</head>\n<body>\n");
         return this;
     }
 

@@ -9,11 +9,11 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.When;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Names;
@@ -21,7 +21,7 @@ import kraftaudit.audit.words.Names;
 /** The first page of the HTML report, for a reader who may read nothing else. It prints what others have concluded. */
 final class PageOneHtml {
     /** What fits on the page. The rest follows on the next. */
-    static final int ROWS = 5;
+    private static final int ROWS = 5;
     private static final int FURTHER_DIAGNOSES = 3;
     private static final int CAPTURES = 4;
 
@@ -57,7 +57,7 @@ final class PageOneHtml {
         page.element("p", "Apache Kafka records its configuration and access rules in a log, on which a few servers must "
             + "agree. These are the voters, also called controllers; every server, or node, has a number. This audit read "
             + "copies of their files, without access to the running cluster.");
-        page.facts(scope(caseFile, inFolder));
+        page.facts(scope(caseFile));
         result();
         for (int i = 0; i < clusters.size(); i++) {
             cluster(i);
@@ -70,22 +70,25 @@ final class PageOneHtml {
                 + "was rewritten. Without that program, run `sha256sum -c manifest.sha256` in this folder, and "
                 + "`sha256sum -c FOLDER/evidence.sha256` in the folder of the copies.");
         }
+        page.table("signatures", List.of(List.of("", "name", "date", "signature"),
+            List.of("Examined by", caseFile.examiner().orElse(""), "", ""), List.of("Reviewed by", "", "", "")), List.of(),
+                List.of());
         page.close("header");
     }
 
-    private List<List<String>> scope(CaseFile caseFile, boolean inFolder) {
+    private List<List<String>> scope(CaseFile caseFile) {
         List<List<String>> facts = new ArrayList<>();
         caseFile.name().ifPresent(name -> facts.add(List.of("Case", name)));
-        facts.add(List.of("Examiner", caseFile.examiner().orElse("not given")));
-        facts.add(List.of("Date", caseFile.date().map(String::valueOf)
-            .orElse(inFolder ? "recorded in manifest.json; kraft-audit verify prints it" : "not given")));
+        caseFile.examiner().ifPresent(examiner -> facts.add(List.of("Examiner", examiner)));
+        caseFile.date().ifPresent(date -> facts.add(List.of("Date", date.toString())));
         List<String> captures = caseFile.captures();
         if (!captures.isEmpty()) {
             facts.add(List.of("Evidence", captures.size() <= CAPTURES ? String.join(", ", captures)
                 : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1)));
         }
         facts.add(List.of("Audited with", Product.THIS.name() + " " + Product.THIS.version() + ", " + Rules.ALL.size()
-            + " rules. Times that end in Z are UTC."));
+            + " rules" + (caseFile.options().isEmpty() ? "" : ", " + String.join(" ", caseFile.options()))
+            + ". Times that end in Z are UTC."));
         return facts;
     }
 
@@ -132,22 +135,32 @@ final class PageOneHtml {
         facts.add(List.of("Period", sentences.period()));
         sentences.notCovered().ifPresent(times -> facts.add(List.of("Not covered", times)));
         facts.add(List.of("Committed voters", sentences.voters()));
-        facts.add(List.of("Cluster id check", sentences.clusterId(answered.kip1262())));
-        facts.add(List.of("Access", AccessSentences.brief(cluster.access())));
+        facts.add(List.of("Cluster id check", sentences.clusterId()));
+        facts.addAll(AccessSentences.brief(cluster.access()));
         facts.add(List.of("Findings", answered.findings().isEmpty() ? "none" : AnswersText.counts(answered.findings())));
         facts.addAll(AnswersText.examined(answers, index));
         page.facts(facts);
 
-        List<QuorumRow> rows = cluster.table().rows();
-        HistoryHtml.rows(page, rows.subList(0, Math.min(ROWS, rows.size())));
-        if (rows.size() > ROWS) {
-            page.open("p").link("#table", "These are the first " + ROWS + " of " + Names.number(rows.size())
-                + " rows. All rows follow under \"The whole table\".").close("p");
+        List<QuorumLine> lines = QuorumLines.all(cluster.table());
+        List<QuorumLine> latest = latest(lines);
+        HistoryHtml.lines(page, latest);
+        if (latest.size() < lines.size()) {
+            page.open("p").link("#table", "All " + Names.number(lines.size()) + " rows follow under \"The whole table\".")
+                .close("p");
         }
-        for (Transition lost : cluster.table().lost()) {
-            page.open("p").inline("strong", "Lost change" + When.text(", ", lost.appended().timestamp()) + ": ")
-                .text(VoterChangesText.what(lost.change()) + ". It was written at offset " + lost.offset()
-                    + " and never committed.").close("p");
+    }
+
+    /** The lines of page one. Those from before a new cluster had a metadata.version are left out, unless they show trouble. */
+    static List<QuorumLine> latest(List<QuorumLine> lines) {
+        int first = Math.max(0, lines.size() - ROWS);
+        while (first < lines.size() - 1 && isBootstrap(lines.get(first))) {
+            first++;
         }
+        return lines.subList(first, lines.size());
+    }
+
+    private static boolean isBootstrap(QuorumLine line) {
+        return !line.isTrouble() && line.row().flatMap(QuorumRow::facts)
+            .filter(facts -> facts.level().isEmpty() && facts.required().isPresent()).isPresent();
     }
 }

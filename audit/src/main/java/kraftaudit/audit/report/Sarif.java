@@ -49,10 +49,15 @@ public final class Sarif {
 
     /** The document. It has the hashes that the files had before they were read. */
     public static String render(AuditReport report) {
-        return Json.write(new Sarif(report).log());
+        return render(report, List.of());
     }
 
-    private ObjectNode log() {
+    /** @param options with which the capture was read, for the commands of the plan */
+    public static String render(AuditReport report, List<String> options) {
+        return Json.write(new Sarif(report).log(options));
+    }
+
+    private ObjectNode log(List<String> options) {
         ObjectNode log = object().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = log.putArray("runs").addObject();
         run.putObject("tool").set("driver", driver());
@@ -62,7 +67,7 @@ public final class Sarif {
         run.set("artifacts", artifacts());
         run.put("columnKind", "unicodeCodePoints");
         run.set("results", results());
-        Triage triage = Answers.of(report).triage();
+        Triage triage = Answers.of(report).readWith(options).triage();
         run.putObject("properties").put("verdict", Words.verdict(report, triage)).put("profile", report.profile().name())
             .put("profileProvisional", report.profile().provisional()).putPOJO("diagnoses", TriageTables.entries(triage))
             .putPOJO("plan", triage.plan());

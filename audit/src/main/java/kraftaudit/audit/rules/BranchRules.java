@@ -18,6 +18,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -40,19 +41,15 @@ final class BranchRules {
 
     private static void noConflict(ClusterInput input, Verdict verdict) {
         verdict.examined(input.cluster().branches().size());
-        if (input.cluster().conflict()) {
-            for (Branch branch : input.cluster().branches()) {
-                if (!branch.isMain() && branch.provenEnd() > branch.forkOffset().getAsLong()) {
-                    long fork = branch.forkOffset().getAsLong();
-                    String cause = input.cluster().branches().stream().flatMap(b -> MinorityLeader.all(b.state()).stream())
-                        .filter(m -> m.at().event().at().offset() >= fork)
-                        .findFirst().map(m -> "; the cause (E12): " + m.sentence()).orElse("");
-                    verdict.broken(VIOLATION, fork(branch), "copies " + String.join(", ", branch.holders()),
-                        "one committed record at each offset",
-                        "the quorum split: two quorums committed different records from offset " + fork + " on" + cause,
-                        List.of(LostBranches.split(input.analysis(), branch)));
-                }
-            }
+        for (Split split : Split.all(input.cluster())) {
+            Branch branch = split.other().branch();
+            String cause = input.cluster().branches().stream().flatMap(b -> MinorityLeader.all(b.state()).stream())
+                .filter(m -> m.at().event().at().offset() >= split.offset())
+                .findFirst().map(m -> "; the cause (E12): " + m.sentence()).orElse("");
+            verdict.broken(VIOLATION, fork(branch), "copies " + String.join(", ", branch.holders()),
+                "one committed record at each offset",
+                "the quorum split: two quorums committed different records from offset " + split.offset() + " on" + cause,
+                List.of(LostBranches.split(input.analysis(), split)));
         }
     }
 
@@ -64,7 +61,7 @@ final class BranchRules {
                 // They have no common offset, so nothing shows that they diverge.
                 continue;
             }
-            boolean reported = cluster.conflict() && branch.provenEnd() > branch.forkOffset().orElse(0);
+            boolean reported = Split.of(cluster, branch).isPresent();
             if (!branch.isMain() && !reported) {
                 long fork = branch.forkOffset().getAsLong();
                 long length = branch.held().endOffset() - fork;

@@ -73,7 +73,7 @@ final class BrokerRules {
         // Report each pair of epochs only once, however many heartbeats there were.
         if ((now.isEmpty() || now.get().epoch() != said.epoch())
             && reported.add(new Wrong(said.broker(), said.epoch(), now.map(one -> one.registration().from()).orElse(-1L)))) {
-            verdict.broken(Where.event(sourced), "broker " + said.broker(),
+            verdict.brokenBy(List.of(said.broker()), Where.event(sourced), "broker " + said.broker(),
                 now.map(one -> "broker epoch " + one.epoch() + ", registered " + one.registration().source())
                     .orElse("a registration of the broker"),
                 said.record() + " with broker epoch " + said.epoch() + (now.isEmpty() ? ", but the broker is not registered" : "")

@@ -28,8 +28,8 @@ import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
@@ -115,7 +115,8 @@ final class ClusterIdRules {
             if (node.clusterId().isPresent()) {
                 verdict.examined();
                 if (!firsts.containsKey(node.clusterId().get())) {
-                    verdict.broken(node.where(), "meta.properties cluster.id", first.value() + ", as recorded at " + first.name()
+                    verdict.brokenBy(node.id().nodeId().stream().boxed().toList(), node.where(), "meta.properties cluster.id",
+                        first.value() + ", as recorded at " + first.name()
                         + first.where().place().map(p -> first.name().equals(p.file()) ? "" : " of " + p.file()).orElse(""),
                         node.clusterId().get());
                 }

@@ -137,7 +137,7 @@ final class EpochRules {
             if (leaders.size() > 1) {
                 int first = namings.get(0).leader();
                 Naming other = namings.stream().filter(n -> n.leader() != first).findFirst().orElseThrow();
-                verdict.broken(other.where(), "epoch " + epoch, "one leader",
+                verdict.brokenBy(List.copyOf(leaders), other.where(), "epoch " + epoch, "one leader",
                     leaders.stream().map(leader -> "leader " + leader + " ("
                     + namings.stream().filter(n -> n.leader() == leader).findFirst().orElseThrow().place() + ")")
                     .collect(Collectors.joining(" and ")));

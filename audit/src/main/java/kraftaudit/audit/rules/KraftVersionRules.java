@@ -1,13 +1,11 @@
 package kraftaudit.audit.rules;
 
-import static kraftaudit.audit.Severity.VIOLATION;
-
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.ClusterInput;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.reader.event.Event;
@@ -162,7 +160,7 @@ final class KraftVersionRules {
         for (Voter voter : set.voters()) {
             verdict.examined();
             if (!voter.kraftVersion().contains(level)) {
-                verdict.broken(VIOLATION, where, "voter " + voter.id(),
+                verdict.brokenBy(List.of(voter.id()), where, "voter " + voter.id(),
                     "a range that contains kraft.version " + level + ", which is in force",
                     "it supports " + voter.kraftVersion().min() + " to " + voter.kraftVersion().max());
             }

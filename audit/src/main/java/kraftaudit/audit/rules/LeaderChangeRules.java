@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -14,6 +15,7 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
@@ -194,9 +196,16 @@ final class LeaderChangeRules {
                     verdict.examined();
                     MinorityLeader.of(own.branch().state(), sourced, change(sourced)).ifPresent(minority -> {
                         VoterSet voters = minority.inForce().value().orElseThrow();
-                        verdict.broken(Where.event(sourced), "", "the votes of " + voters.majority() + " of voters "
-                            + voters.ids().stream().map(String::valueOf).collect(Collectors.joining(", ")), minority.sentence());
-                    });
+                        String expected = "the votes of " + voters.majority() + " of voters " + shown(voters.ids());
+                    Optional<Split> split = LostBranches.splitBy(input.cluster(), own.branch(), minority);
+                    if (split.isPresent()) {
+                        verdict.broken(Severity.VIOLATION, Where.event(sourced), "", expected, minority.sentence(),
+                            List.of(LostBranches.split(input.analysis(), split.get())));
+                    } else {
+                        verdict.brokenBy(List.copyOf(ids(change(sourced).grantingVoters())), Where.event(sourced), "", expected,
+                            minority.sentence());
+                    }
+                });
                 }
             }
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
@@ -13,9 +14,14 @@ import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.diagnosis.QuorumFaults;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.health.Incident;
 
@@ -46,30 +52,76 @@ final class LostBranches {
     /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
     private static Assessment ledTwice(Analysis analysis, Branch branch) {
         Branch main = analysis.cluster().main().orElseThrow();
-        String voters = QuorumAtEnd.of(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, "Choose the history to keep. Each of these commands lists what "
-            + "its choice loses, and its plan saves the messages of lost topics.");
-        for (Branch side : List.of(main, branch)) {
-            recover = recover.tool("recover", "--from=" + Quote.shell(side.holders().get(0)) + " --voters "
-                + (voters.isEmpty() ? "IDS" : voters) + " --plan");
-        }
         return Assessment.of(Urgency.ACT_NOW, Incident.Type.SPLIT, "The metadata log has two histories: from offset "
             + branch.forkOffset().orElseThrow() + " on, " + main.holders().get(0) + " and " + branch.holders().get(0)
             + " hold different records in the same epoch.").as(Assessment.Role.CAUSE_OF_ALL)
             .because("That happens when a controller is restored from an older disk and leads an epoch a second time. Each "
                 + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.")
-            .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy.")).needs(recover);
+            .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy."))
+            .needs(choose(analysis, branch, "Choose the history to keep."));
     }
 
-    static Assessment split(Analysis analysis, Branch branch) {
+    /** The commands come in the order main branch, other branch. */
+    private static Action choose(Analysis analysis, Branch other, String words) {
+        String voters = QuorumAtEnd.of(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each of these commands lists what its choice loses, and "
+            + "its plan saves the messages of lost topics.");
+        for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
+            recover = recover.tool("recover", "--from=" + Quote.shell(side.holders().get(0)) + " --voters "
+                + (voters.isEmpty() ? "IDS" : voters) + " --plan");
+        }
+        return recover;
+    }
+
+    /** The split of which a branch is a side, if this leader was elected on that side. */
+    static Optional<Split> splitBy(CaptureHistory history, Branch branch, MinorityLeader leader) {
+        return Split.all(history).stream().filter(split -> branch.isMain() || split.other().branch() == branch)
+            .filter(split -> leader.at().event().at().offset() >= split.offset()).findFirst();
+    }
+
+    private static Optional<MinorityLeader> minorityLeader(Split split, Split.Side side) {
+        return MinorityLeader.all(side.branch().state()).stream()
+            .filter(leader -> leader.at().event().at().offset() >= split.offset()).findFirst();
+    }
+
+    /** The side that never had a majority is the one to stop. Without such a side it is the one that is behind. */
+    static Assessment split(Analysis analysis, Split split) {
+        Branch branch = split.other().branch();
         if (forksWithinEpoch(analysis, branch)) {
             return ledTwice(analysis, branch);
         }
-        Object cause = incident(analysis, branch, Incident.Type.SPLIT).map(Object.class::cast).orElse(Incident.Type.SPLIT);
-        return Assessment.of(Urgency.ACT_NOW, cause, "The quorum split: two quorums committed different records from offset "
-            + branch.forkOffset().orElse(0) + " on.").as(Assessment.Role.CAUSE)
-            .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy: when the two quorums meet, one "
-                + "discards its records. Decide first which history clients and brokers have followed.").tool("compare", ""));
+        Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
+        List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
+        Optional<Incident> incident = incident(analysis, branch, Incident.Type.SPLIT);
+        Assessment assessment = Assessment.of(Urgency.ACT_NOW, incident.map(Object.class::cast).orElse(Incident.Type.SPLIT),
+                split.sentence()).as(Assessment.Role.CAUSE).about(controllers)
+            .at(minorityLeader(split, weaker).map(leader -> leader.at().event().at().timestamp()).orElse(-1L))
+            .because("Each side had a leader of its own, and they committed different records from offset " + split.offset()
+                + " on.")
+            .because(minorityLeader(split, weaker).map(LostBranches::howItWon).orElse("That takes two majorities: the "
+                + "controllers had different lists of voters, or one of them came back with an empty or older disk."));
+        for (Split.Side side : List.of(split.other(), split.main())) {
+            if (!side.brokers().isEmpty()) {
+                assessment = assessment.because("The side of " + side.name() + " was followed by "
+                    + Names.nodes("broker", side.brokers()) + ".");
+            }
+        }
+        if (!weaker.controllers().isEmpty()) {
+            assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. When the two sides "
+                + "meet, one of them discards its records or crashes."));
+        }
+        return assessment.needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy."))
+            .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since these copies were taken, copy the log "
+                + "directory again and repeat the audit."))
+            .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
+            .needs(choose(analysis, branch, "Keep either the side of " + split.main().name() + " (first command) or that of "
+                + split.other().name() + " (second command)."));
+    }
+
+    private static String howItWon(MinorityLeader leader) {
+        return "Controller " + ((Event.LeaderChange) leader.at().event()).leaderId() + " became leader with the votes of only "
+            + leader.granted() + " of the " + leader.inForce().value().orElseThrow().ids().size() + " voters. "
+            + QuorumFaults.MISSED_VOTERS;
     }
 
     /** It is over once the voters have changed again. */

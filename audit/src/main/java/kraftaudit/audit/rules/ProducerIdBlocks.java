@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Verdict;
@@ -33,7 +34,8 @@ final class ProducerIdBlocks {
     private static void compare(Event.ProducerIds last, Event.ProducerIds next, LogState.Sourced sourced, Verdict verdict) {
         verdict.examined();
         if (next.nextProducerId() <= last.nextProducerId()) {
-            verdict.broken(Where.event(sourced), "nextProducerId " + next.nextProducerId() + " for broker " + next.brokerId(),
+            verdict.brokenBy(List.of(next.brokerId()), Where.event(sourced),
+                "nextProducerId " + next.nextProducerId() + " for broker " + next.brokerId(),
                 "more than " + last.nextProducerId() + ", the value at offset " + last.at().offset(),
                 "these producer ids were already handed out");
         }

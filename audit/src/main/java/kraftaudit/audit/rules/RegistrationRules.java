@@ -135,7 +135,7 @@ final class RegistrationRules {
                 }
                 levels.forEach((feature, inForce) -> Optional.ofNullable(node.features().get(feature))
                     .flatMap(range -> inForce.unsupported(node, range))
-                    .ifPresent(level -> verdict.broken(node.where(), node.subject(),
+                    .ifPresent(level -> verdict.brokenBy(List.of(node.node()), node.where(), node.subject(),
                     "support of " + feature + " " + level.value().orElseThrow()
                         + ", in force from offset " + level.offset() + " on", "registered " + node.source() + " with support of "
                         + node.features().get(feature).min() + " to " + node.features().get(feature).max())));

@@ -10,6 +10,8 @@ import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Strain;
@@ -54,6 +56,13 @@ public final class Rules {
     public static List<ClusterReport> checkStrains(CaptureInput capture) {
         return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture() && Strain.mayCome(rule.id())).toList(), capture)
             .clusters();
+    }
+
+    /** Applies only the rules about the voters and the cluster id, and those of {@link #checkStrains}. */
+    public static List<ClusterReport> checkQuorum(CaptureInput capture) {
+        return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture())
+            .filter(rule -> rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || Strain.mayCome(rule.id()))
+            .toList(), capture).clusters();
     }
 
     /** The rule with an id, in upper or lower case. */

@@ -14,7 +14,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kraftaudit.audit.ClusterInput;
-import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
@@ -37,18 +36,18 @@ final class VoterSetRules {
                 }
             }
             byId.values().stream().filter(same -> same.size() > 1).forEach(same ->
-                verdict.broken(recorded.where(), "node id " + same.get(0).id(), "one voter; majorities count it once",
-                    VoterSets.shown(same)));
+                verdict.brokenBy(List.of(same.get(0).id()), recorded.where(), "node id " + same.get(0).id(),
+                    "one voter; majorities count it once", VoterSets.shown(same)));
             byDirectory.values().stream().filter(same -> same.stream().map(Voter::id).distinct().count() > 1).forEach(same ->
-                verdict.broken(recorded.where(), "directory id " + same.get(0).directoryId(), "one voter",
-                    VoterSets.shown(same)));
+                verdict.brokenBy(same.stream().map(Voter::id).distinct().toList(), recorded.where(),
+                    "directory id " + same.get(0).directoryId(), "one voter", VoterSets.shown(same)));
         }
     }
 
     static void directoryIds(ClusterInput input, Verdict verdict) {
         eachVoter(input, verdict, (recorded, voter) -> {
             if (voter.directoryId().isZero()) {
-                verdict.broken(recorded.where(), "voter " + voter.id(), "a directory id",
+                verdict.brokenBy(List.of(voter.id()), recorded.where(), "voter " + voter.id(), "a directory id",
                     "no directory id; the voter is identified only by its node id");
             }
         });
@@ -98,9 +97,10 @@ final class VoterSetRules {
             for (Voter voter : recorded.set().voters()) {
                 verdict.examined();
                 if (voter.endpoints().isEmpty()) {
-                    verdict.broken(recorded.where(), "voter " + voter.id(), "an endpoint", "has no endpoint");
+                    verdict.brokenBy(List.of(voter.id()), recorded.where(), "voter " + voter.id(), "an endpoint",
+                        "has no endpoint");
                 } else if (voter.endpoints().stream().noneMatch(e -> e.name().equals(common.orElseThrow().name()))) {
-                    verdict.broken(recorded.where(), "voter " + voter.id(),
+                    verdict.brokenBy(List.of(voter.id()), recorded.where(), "voter " + voter.id(),
                         "the listener " + common.orElseThrow().name() + ", " + common.orElseThrow().why(),
                         "has " + voter.endpoints().stream().map(Endpoint::name).distinct().collect(Collectors.joining(", "))
                             + " but not " + common.orElseThrow().name());
@@ -129,11 +129,13 @@ final class VoterSetRules {
     static void reachable(ClusterInput input, Verdict verdict) {
         eachVoter(input, verdict, (recorded, voter) -> voter.endpoints().forEach(endpoint -> {
             if (isWildcard(endpoint.host())) {
-                verdict.broken(recorded.where(), "voter " + voter.id(), "a host that others can connect to",
+                verdict.brokenBy(List.of(voter.id()), recorded.where(), "voter " + voter.id(),
+                    "a host that others can connect to",
                     endpoint + (endpoint.host().isBlank() ? " has no host" : " has a wildcard host"));
             }
             if (endpoint.port() == 0) {
-                verdict.broken(recorded.where(), "voter " + voter.id(), "a port from 1 to 65535", endpoint + " has port 0");
+                verdict.brokenBy(List.of(voter.id()), recorded.where(), "voter " + voter.id(), "a port from 1 to 65535",
+                    endpoint + " has port 0");
             }
         }));
     }
@@ -171,7 +173,7 @@ final class VoterSetRules {
             }
             at.forEach((address, ids) -> {
                 if (ids.size() > 1) {
-                    verdict.broken(recorded.where(), "address "
+                    verdict.brokenBy(List.copyOf(ids), recorded.where(), "address "
                         + (address.host().indexOf(':') < 0 ? address.host() : "[" + address.host() + "]") + ":"
                         + address.port(), "one voter", "voters "
                         + ids.stream().map(String::valueOf).collect(Collectors.joining(", ")));

@@ -2,10 +2,10 @@ package kraftaudit.audit.shell;
 
 import java.util.Arrays;
 import kraftaudit.audit.report.Product;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine;
 
 /** A man page of man(7) out of the definitions of commands and options. */
 public final class ManPage {
@@ -34,6 +34,7 @@ public final class ManPage {
         section("ENVIRONMENT");
         term("NO_COLOR", "no colours, whatever its value, unless \\fB\\-\\-color=always\\fR");
         term("COLUMNS", "width of the terminal, where nothing else tells");
+        term("SOURCE_DATE_EPOCH", "the date of a case folder, in seconds since 1970");
         term("JAVA_HOME", "the Java that runs it, 17 or later");
         section("EXIT STATUS AND NOTES");
         paragraph(root.getCommandSpec().usageMessage().footer());

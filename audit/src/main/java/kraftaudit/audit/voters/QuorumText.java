@@ -2,60 +2,122 @@ package kraftaudit.audit.voters;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.Lookalikes;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.answers.BeyondCopies;
+import kraftaudit.audit.answers.CommittedVoters;
+import kraftaudit.audit.answers.Recovering;
+import kraftaudit.audit.answers.StoppedAnswer;
+import kraftaudit.audit.answers.Strain;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.ClusterIdWords;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
-import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.ProofKind;
 
-/** The central table for a terminal. Its eight columns do not fit on a line, so each row is a short block. */
+/** The text of {@code voters}: the two answers, and the central table below them. */
 public final class QuorumText {
-    private QuorumText() {
+    private final Page page;
+    private final OptionalLong at;
+    private final boolean everyRow;
+
+    /**
+     * @param at       the one high watermark that was asked for
+     * @param everyRow whether a new metadata.version begins a line of its own
+     */
+    public QuorumText(Style style, OptionalLong at, boolean everyRow) {
+        page = new Page(style);
+        this.at = at;
+        this.everyRow = everyRow;
     }
 
-    public static String render(List<QuorumTable> tables, Style style) {
-        Page page = new Page(style);
+    /** @param tables each for all of its log */
+    public Page of(List<QuorumTable> tables) {
         for (QuorumTable table : tables) {
             if (table != tables.get(0)) {
                 page.blank();
             }
-            page.line(0, 2, Words.cluster(table.cluster().cluster()) + ": committed voters and cluster id record");
-            List<List<String>> lines = new ArrayList<>();
-            table.rows().forEach(row -> lines.addAll(lines(row)));
-            page.table(2, lines);
-            for (Transition lost : table.lost()) {
-                page.line(2, 4, "Lost change: " + VoterChangesText.what(lost.change()) + " (" + VoterChangesText.appended(lost)
-                    + ")");
+            if (tables.size() > 1) {
+                page.line(0, 2, Words.cluster(table.cluster().cluster()));
             }
-            Lookalikes.found(table.cluster().analysis().profile())
-                .ifPresent(numbers -> page.line(2, 4, "The ClusterIdRecord was " + numbers + "."));
+            answers(table);
+            lines(table);
+            doubts(table);
         }
-        return page.toString();
+        return page;
     }
 
-    private static List<List<String>> lines(QuorumRow row) {
-        QuorumWords.Cells cells = QuorumWords.cells(row);
-        List<String> where = new ArrayList<>();
-        if (!cells.from().isEmpty() || !cells.until().isEmpty()) {
-            where.add((cells.from().isEmpty() ? "until " : cells.from() + " to ") + cells.until());
+    private void answers(QuorumTable table) {
+        CaptureHistory cluster = table.cluster().cluster();
+        Split.all(cluster).forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
+        Optional<List<Integer>> committed = at.isPresent() ? table.committedAt(at.getAsLong()) : Optional.empty();
+        if (at.isPresent()) {
+            boolean reached = cluster.main().filter(main -> at.getAsLong() <= main.provenEnd()).isPresent();
+            page.line(0, 2, "Committed voters at high watermark " + Names.number(at.getAsLong()) + ": "
+                + committed.map(English::list)
+                    .orElse(reached ? "not proven" : "not proven; it may never have been reached"));
         }
-        if (!cells.highWatermarks().isEmpty()) {
-            where.add("high watermark " + cells.highWatermarks());
+        // Neither a set that was only written, nor the end of the copies, must be read as the last word.
+        boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
+        if (at.isEmpty()) {
+            AnswersText.answer(page, CommittedVoters.of(cluster));
+        } else if (committed.isEmpty() || endsEarly) {
+            CommittedVoters latest = CommittedVoters.of(cluster);
+            page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
-        List<String> texts = new ArrayList<>(where.isEmpty() ? List.of() : List.of(String.join(", ", where)));
-        if (row.facts().isPresent()) {
-            texts.add("voters " + cells.voters() + ": " + cells.proof() + "; metadata.version " + cells.level() + "; cluster id "
-                + cells.clusterId());
+        page.line(0, 2, "Cluster id check: " + ClusterIdWords.summary(table));
+        cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main)));
+    }
+
+    private void lines(QuorumTable table) {
+        List<QuorumLine> lines = (everyRow ? QuorumLines.all(table) : QuorumLines.ofVoters(table)).stream()
+            .filter(line -> at.isEmpty() || line.row().filter(row -> row.holds(at.getAsLong())).isPresent()).toList();
+        if (lines.isEmpty()) {
+            page.line(0, 2, "This cluster has no high watermark " + Names.number(at.orElseThrow()) + ".");
+            return;
         }
-        if (row.result() != QuorumRow.Result.PASS) {
-            texts.add(QuorumWords.note(row));
+        // If all times are on one day, its date is the heading of their column.
+        List<String> days = lines.stream().map(line -> When.text(line.from()).split(" ")[0]).filter(day -> !day.isEmpty())
+            .distinct().toList();
+        String day = days.size() == 1 ? days.get(0) : "";
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(day.isEmpty() ? "from" : day, "high watermarks", "voters", "proof", "cluster id", "what changed"));
+        lines.forEach(line -> rows.add(List.of(When.text(line.from()).replace(day, "").strip(), line.highWatermarks(),
+            line.voters(), line.proof(), line.check(), line.change())));
+        page.blank().table(0, rows).blank();
+    }
+
+    private void doubts(QuorumTable table) {
+        CaptureHistory cluster = table.cluster().cluster();
+        Lookalikes.found(table.cluster().analysis().profile())
+            .ifPresent(numbers -> page.line(0, 2, "The ClusterIdRecord was " + numbers + "."));
+        boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
+            .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);
+        if (onYourWord) {
+            page.line(0, 2, "The proofs include your word, which you gave with --high-watermark.");
         }
-        List<List<String>> lines = new ArrayList<>();
-        texts.forEach(text -> lines.add(List.of(lines.isEmpty() ? row.result().name().replace('_', ' ') : "", text)));
-        return lines;
+        List<String> straining = table.cluster().findings().stream().filter(finding -> finding.severity() == Severity.VIOLATION)
+            .map(Finding::ruleId).filter(Strain::mayCome).distinct().toList();
+        if (!straining.isEmpty()) {
+            page.line(0, 2, "The proofs assume that no file was edited or damaged, but `audit` reports " + English.and(straining)
+                + ".");
+        }
+        StoppedAnswer.of(cluster).filter(stopped -> at.isEmpty() || at.getAsLong() > stopped.provenEnd())
+            .ifPresent(stopped -> page.line(0, 2, "If every node was stopped when it was copied, add --stopped: that "
+                + (stopped.provenEndThen() > stopped.provenEnd()
+                ? "proves the log up to " + Names.number(stopped.provenEndThen()) + "." : "decides more.")));
     }
 }

@@ -2,16 +2,22 @@ package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
+import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,25 +55,69 @@ class CaseReportTest {
         String pageOne = pageOne(html);
         for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31", "Result: something was lost",
             "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "Nodes 1, 2, 3 since 2026-11-29 20:06:55Z",
-            "Cluster id check Passed", "Not examined partition folders", "47 to 70 1, 2, 3 proven",
-            "Lost change, 2026-11-29 20:06:59Z: voters 1, 2, 3, 4", "kraft-audit verify")) {
+            "Cluster id check Not applicable", "Not examined partition folders", "47 to 70 1, 2, 3 added controller 3 proven",
+            "2026-11-29 20:06:59Z adding controller 4 at offset 54", "kraft-audit verify",
+            "signature Examined by Platform team")) {
             assertTrue(pageOne.contains(part), part + " in " + pageOne);
         }
         assertEquals(html, html("lost-voter-change", options));
-        assertTrue(pageOne(html("lost-voter-change")).contains("Date recorded in manifest.json"));
+        assertFalse(pageOne.toLowerCase(Locale.ROOT).contains("pass"), pageOne);
         assertFalse(html.contains("2023-11-14"), "the date of the examples on the pages of rules");
         assertEquals(2, Ran.run("audit", "--date", "yesterday", "-o", folder.resolve("no").toString(), "x").code());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"cluster-id-at-upgrade | Passed at every examined moment: the cluster id is recorded",
-        "cluster-id-other-numbers | found under key 29 from metadata.version 31", "made/never | This is provisional",
-        "made/other-in-meta-properties | Cluster id check FAILED", "made/missing-in-checkpoint | Cluster id check FAILED",
-        "split-quorum | two groups of voters committed different records",
+    @CsvSource(delimiter = '|', value = {"cluster-id-at-upgrade | Cluster id check Passes at high watermarks 26 to 122",
+        "cluster-id-other-numbers | found under key 29 from metadata.version 31", "made/never | (provisional)",
+        "made/other-in-meta-properties | Cluster id check FAILS", "made/missing-in-checkpoint | Cluster id check FAILS",
+        "split-quorum | split: controllers 1 and 2 against 3, 4 and 5",
+        "night-of-trouble | User:* is now denied",
         "static-to-dynamic | For the end of the log, the voters are not proven"})
     void pageOneSumsUpTheTable(String sample, String words) throws IOException {
         String pageOne = pageOne(html(sample));
         assertTrue(pageOne.contains(words), pageOne);
+    }
+
+    @Test
+    void withoutADateItIsThatOfTheEnvironmentOrToday() throws Exception {
+        LocalDate before = LocalDate.now(ZoneOffset.UTC);
+        String pageOne = pageOne(html("static-3.9"));
+        Optional<LocalDate> fixed = DateConverter.ofEpoch(System.getenv("SOURCE_DATE_EPOCH"));
+        assertTrue(Stream.of(before, LocalDate.now(ZoneOffset.UTC))
+            .anyMatch(day -> pageOne.contains("Date " + fixed.orElse(day))));
+        assertEquals(Optional.of(LocalDate.of(2001, 9, 9)), DateConverter.ofEpoch("1000000000"));
+        assertThrows(WrongUsage.class, () -> DateConverter.ofEpoch("yesterday"));
+    }
+
+    @Test
+    void pageOneHasTheLatestRows() throws IOException {
+        String pageOne = pageOne(html("split-quorum"));
+        assertTrue(pageOne.contains("added controller 5") && !pageOne.contains("as formatted"), pageOne);
+    }
+
+    @Test
+    void thePlanKeepsTheOptionsOfTheAudit() throws IOException {
+        html("split-quorum", "--stopped");
+        for (String file : List.of("report.html", "report.txt", "report.json", "report.sarif", "plan.csv")) {
+            assertTrue(Files.readString(written.resolve(file)).contains("kraft-audit compare COPIES --stopped"), file);
+        }
+    }
+
+    @Test
+    void everyColumnOfEveryTableIsExplained() throws IOException {
+        written = folder.resolve("case");
+        Ran.run("audit", "--with-access", "--with-changes", "--with-state", "--output", written.toString(),
+            Samples.all().resolve("emergencies/will-not-start.tar.xz").toString());
+        String page = Files.readString(written.resolve("columns.html"));
+        try (Stream<Path> files = Files.list(written)) {
+            for (Path file : files.filter(any -> any.toString().endsWith(".csv")).toList()) {
+                String explained = Stream.of(page.split("<section"))
+                    .filter(section -> section.matches("(?s).*<h2>([^<]* )?" + file.getFileName() + ".*")).findFirst().orElse("");
+                for (String column : Files.readAllLines(file).get(0).split(",")) {
+                    assertTrue(explained.contains("<td>" + column + "</td>"), column + " of " + file.getFileName());
+                }
+            }
+        }
     }
 
     @Test

@@ -274,23 +274,25 @@ class CommandLineToolTest {
     void severalClustersInOneCall() {
         Ran ran = run("audit", STATIC, Samples.folder("reconfiguration").toString(), BROKEN);
         assertEquals(1, ran.code());
-        assertTrue(ran.out().startsWith("AT RISK  Cluster id ") && ran.out().contains("Cluster 3 of 3: "), ran.out());
+        assertTrue(ran.out().startsWith("AT RISK  Two unrelated metadata logs") && ran.out().contains("Cluster 3 of 3: "),
+            ran.out());
         assertTrue(ran.out().contains("R03"), ran.out());
         Ran at = run("voters", "--at", "100", STATIC, Samples.folder("reconfiguration").toString());
-        assertTrue(at.out().contains("this cluster has no high watermark 100; its highest is 61"), at.out());
+        assertTrue(at.out().contains("This cluster has no high watermark 100."), at.out());
         assertTrue(at.out().contains("1, 2, 3"), at.out());
     }
 
     @Test
     void whatTheOperatorAddsIsUsed() {
         String dynamic = Samples.folder("static-to-dynamic").toString();
-        assertTrue(run("voters", "--at", "40", dynamic).out().contains("UNPROVEN"));
-        Ran told = run("voters", "--at", "40", "--high-watermark", "35@1", dynamic);
+        assertTrue(run("voters", "--at", "40", dynamic).out().contains("at high watermark 40: not proven"));
+        assertTrue(run("voters", "--high-watermark", "35@1", dynamic).out().contains("The proofs include your word"));
+        Ran told = run("voters", "--details", "--at", "40", "--high-watermark", "35@1", dynamic);
         assertTrue(told.out().contains("OPERATOR") && told.out().contains("supplied by the person who ran the audit"),
             told.out());
-        Ran stopped = run("voters", "--at", "40", "--stopped", dynamic);
+        Ran stopped = run("voters", "--details", "--at", "40", "--stopped", dynamic);
         assertTrue(stopped.out().contains("WHOLE_QUORUM"), stopped.out());
-        Ran voters = run("voters", "--at", "3", "--static-voters", "7,8,9", dynamic);
+        Ran voters = run("voters", "--details", "--at", "3", "--static-voters", "7,8,9", dynamic);
         assertTrue(voters.flat().contains("--static-voters and the LeaderChange record at 0 disagree"), voters.out());
     }
 

@@ -49,8 +49,8 @@ class CopyTimesTest {
     @Test
     void theVotersAtATimeInAGapAreUnknown() {
         String within = ask("voters --at 2026-12-21T08:00");
-        assertTrue(within.contains("unknown no copy holds") && !within.contains("1, 2, 3 PROVEN"), within);
-        assertTrue(ask("voters --at 2026-12-21T14:00").contains("1, 2, 3 PROVEN"));
+        assertTrue(within.contains(": not proven") && within.contains("not examined no copy holds"), within);
+        assertTrue(ask("voters --at 2026-12-21T14:00").matches("Committed voters at high watermark [0-9,]+: 1, 2, 3 .*"));
     }
 
     @Test

@@ -164,18 +164,18 @@ class DescribeCompareTest {
             DataValues.metadataVersion(19))));
         String strained = "Weaker here, because node1: rule C04 is broken there: level 19: files were not edited";
         assertTrue(run("describe", folder).flat().contains(strained), run("describe", folder).out());
-        assertTrue(run("voters", folder).flat().contains(strained), run("voters", folder).out());
+        assertTrue(run("voters", "--details", folder).flat().contains(strained));
+        assertTrue(run("voters", folder).flat().contains("`audit` reports C03 and C04"), run("voters", folder).out());
         JsonNode cluster = run("voters", "--format", "json", folder).json().get("clusters").get(0);
         assertTrue(cluster.get("strained").toString().contains("rule C04 is broken there"), cluster.toString());
 
         String sample = Samples.folder("static-to-dynamic").toString();
-        String more = "--stopped would decide more: if every node was stopped when it was copied, say so, and everything below "
-            + "offset 40 is proven, not just below 10";
+        String more = "add --stopped: that proves the log up to 40";
         assertTrue(run("voters", sample).flat().contains(more), run("voters", sample).out());
         assertEquals(40, run("voters", "--format", "json", sample).json().get("clusters").get(0).get("stoppedProves")
             .get("provenEndThen").asLong());
-        assertFalse(run("voters", "--stopped", sample).flat().contains("would decide more"));
-        assertFalse(run("voters", "--at", "5", sample).flat().contains("would decide more"), "proven as it is");
+        assertFalse(run("voters", "--stopped", sample).flat().contains("add --stopped"));
+        assertFalse(run("voters", "--at", "5", sample).flat().contains("add --stopped"), "proven as it is");
         assertTrue(run("voters", "--stopped", "--format", "json", sample).json().get("clusters").get(0).get("stoppedProves")
             .isNull());
     }

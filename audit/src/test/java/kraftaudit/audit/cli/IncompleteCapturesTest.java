@@ -211,7 +211,7 @@ class IncompleteCapturesTest {
             compared);
         assertTrue(compared.contains("node1 voter 1 40 28 proven records from 40 on"), compared);
         assertFalse(compared.contains("DIVERGED") || compared.contains("0 records"), compared);
-        String voters = flat("voters", folder);
+        String voters = flat("voters", "--details", folder);
         assertTrue(voters.contains("everything below offset 68, beyond every log here, is proven below 68 by CHECKPOINT: the "
             + "name of checkpoint 68 on node2"), voters);
     }

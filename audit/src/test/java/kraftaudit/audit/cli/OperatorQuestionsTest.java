@@ -21,9 +21,9 @@ class OperatorQuestionsTest {
     @Test
     void provenVotersComeBeforeThoseThatWereOnlyWritten() {
         String answer = Ran.run("voters", "--at", "end", LOST + "/node1").flat();
-        int proven = answer.indexOf("Committed voters: 1, 2, 3 (proven");
+        int proven = answer.indexOf("Latest committed voters: 1, 2, 3 (proven");
         assertTrue(proven > 0 && proven < answer.indexOf("1, 2, 3, 4"), answer);
-        assertFalse(answer.contains("Committed voters at high watermark"), answer);
+        assertTrue(answer.startsWith("Committed voters at high watermark 58: not proven"), answer);
     }
 
     @Test

@@ -95,10 +95,28 @@ class QuorumTableTest {
     }
 
     @Test
-    void aLostChangeIsBesideTheTable() throws Exception {
+    void aLostChangeStandsInItsPlace() throws Exception {
         assertFalse(table("lost-voter-change").stream().anyMatch(row -> row.get("committed_voters").contains("4")));
         String text = Ran.run("voters", "--table", Samples.folder("lost-voter-change").toString()).flat();
-        assertTrue(text.contains("Lost change: voters 1, 2, 3, 4: adds 4 (offset 54"), text);
+        assertTrue(text.contains("added controller 3 20:06:59Z LOST adding controller 4 at offset 54; controller 3 took"), text);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kraftaudit.written.Samples#names")
+    void theTextFitsOnOneScreen(String sample) {
+        Ran voters = Ran.run("voters", Samples.folder(sample).toString());
+        assertTrue(voters.lines().size() <= 24, voters.out());
+    }
+
+    /** The sides and the high watermarks are those in each sample's about.md. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"split-quorum | The quorum has split: controllers 1 and 2 against 3, 4 and 5.",
+        "made/later-batch | Cluster id check: FAILS at high watermarks 9 to 11",
+        "made/at-upgrade | Cluster id check: passes at high watermarks 10 to",
+        "reconfiguration | Cluster id check: not applicable at metadata.version 4.4-IV2"})
+    void theAnswersComeFirst(String sample, String answer) {
+        Ran voters = Ran.run("voters", Samples.folder(sample).toString());
+        assertTrue(String.join(" ", voters.lines().subList(0, 2)).contains(answer), voters.out());
     }
 
     @Test

@@ -18,11 +18,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.Auditing;
+import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Outcome;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.report.AuditText;
 import kraftaudit.audit.report.RulesReport;
 import kraftaudit.reader.NothingFound;
@@ -103,6 +106,27 @@ class MutantsTest {
 
     private static Set<String> broken(AuditReport report) {
         return report.findings().stream().map(Finding::ruleId).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The diagnosis is in an operator's words, has a cause of its own, and leads to a step that names a node or a command. */
+    @Test
+    void everyFaultOfTheQuorumReadsAsADiagnosis() throws NothingFound {
+        List<String> unfit = new ArrayList<>();
+        reports().forEach((mutant, report) -> {
+            Triage triage = Answers.of(report).triage();
+            for (Diagnosis diagnosis : triage.diagnoses()) {
+                boolean grave = diagnosis.findings().stream().findFirst().filter(finding -> finding.severity() != Severity.NOTE
+                    && finding.ruleId().equals(mutant.rule()) && mutant.rule().matches("[EVMR]..")).isPresent();
+                boolean plain = !diagnosis.summary().matches(".*(; expected|offset=|@[0-9]).*");
+                boolean caused = !diagnosis.why().isEmpty() && !diagnosis.cause().startsWith("What can cause this");
+                boolean concrete = triage.plan().stream().noneMatch(step -> step.text().contains("finding"))
+                    && triage.plan().stream().anyMatch(step -> step.text().matches(".*(controller|node|broker)s? [0-9].*"));
+                if (grave && !(plain && caused && concrete)) {
+                    unfit.add(mutant + ": " + diagnosis.summary() + " " + diagnosis.cause() + " " + triage.plan());
+                }
+            }
+        });
+        assertEquals(List.of(), unfit);
     }
 
     @Test

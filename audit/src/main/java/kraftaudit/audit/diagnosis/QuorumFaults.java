@@ -1,0 +1,290 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.words.Names;
+
+/** What it means for an operator that a rule about the quorum or the cluster id is broken: what happened, why, and what to do. */
+public final class QuorumFaults {
+    /** The cause of a leader that only a minority elected. */
+    public static final String MISSED_VOTERS = "It counted them against an older list of voters. Kafka 4.4.0 does that when a "
+        + "controller has truncated its log and was not restarted.";
+    private static final String NOT_KAFKA = "Kafka does not write this by itself. The record was edited, written by another "
+        + "program, or copied in from another log.";
+    private static final String REJOIN = "Once the quorum has a leader, remove %s with `kafka-metadata-quorum.sh "
+        + "remove-controller` and add it again with `add-controller`, one voter at a time.";
+    private static final String FORMAT_AGAIN = "Format %s again, but only if a majority of the other voters holds every "
+        + "committed "
+        + "record. Stop it first, and move meta.properties and __cluster_metadata-0 out of its log directory. Leave partition "
+        + "folders where they are.";
+
+    private QuorumFaults() {
+    }
+
+    private record Fault(Urgency urgency, String what, String why, List<Action> steps) {
+        Fault(String what, String why, Action... steps) {
+            this(Urgency.AT_RISK, what, why, List.of(steps));
+        }
+
+        Fault as(Urgency other) {
+            return new Fault(other, what, why, steps);
+        }
+    }
+
+    /** Empty for a note, and for a rule about something else. */
+    static Optional<Assessment> of(Scene scene) {
+        Finding finding = scene.finding();
+        if (finding.severity() == Severity.NOTE) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
+            .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
+            .because(FindingWords.detail(finding)).needs(fault.steps()));
+    }
+
+    /** Each table passes a rule that it does not have to the next; the last one answers null. */
+    private static Fault ofElections(Scene scene) {
+        return switch (scene.finding().ruleId()) {
+            case "E01" -> new Fault("The leader epochs in the metadata log of " + scene.nodeName() + " are out of order.",
+                "A batch header is damaged, segments of two nodes are in one folder, or an older copy was restored and "
+                    + "continued.",
+                scene.hold("Do not start the node, because it would vote with this log."), scene.compare(Type.CHECK));
+            case "E02" -> new Fault("The quorum may have split: " + scene.concernedName()
+                + " were both leader of the same epoch.",
+                "A voter has voted twice. Its quorum-state was lost, it was formatted again, or two nodes have the same id.",
+                scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
+            case "E03" -> new Fault("The metadata log of " + scene.nodeName() + " does not record an election properly.",
+                "Every leader begins its epoch with one such record. Batches were cut out, damaged, or put together from "
+                    + "several logs.", scene.compare(Type.FOLLOW_UP), scene.dump());
+            case "E04" -> new Fault("The quorum-state file of " + scene.nodeName() + " is older than its log, so the node may "
+                + "have forgotten a vote.", "The file was restored from a backup, or was missing when the node last started.",
+                Action.of(Type.FOLLOW_UP, scene.node(), "Start the node only while the other voters have a leader, so that it "
+                    + "does not vote twice."));
+            case "E05" -> new Fault("The leader-epoch-checkpoint file of " + scene.nodeName()
+                + " disagrees with its metadata log.",
+                "One of the two was restored or edited, or the log was truncated while it was copied. A second Kafka process on "
+                    + "the same directory has this effect too.",
+                Action.of(Type.FOLLOW_UP, scene.node(), "Copy the log directory again and repeat the audit. If the difference "
+                    + "remains, find out which of the two files was changed."));
+            case "E06" -> new Fault("The log shows " + scene.leaderName() + " as a leader, although it was not a voter.",
+                NOT_KAFKA,
+                scene.compare(Type.FOLLOW_UP), scene.dump());
+            case "E07" -> new Fault("The votes with which " + scene.leaderName() + " became leader do not add up.", NOT_KAFKA,
+                scene.compare(Type.FOLLOW_UP), scene.dump());
+            case "E08" -> new Fault("When " + scene.leaderName() + " became leader, it used another list of voters than the log "
+                + "has.", "Either controller.quorum.voters was changed, or the controller had missed a change of the voters. "
+                + "Controllers with different lists can elect two leaders.",
+                Action.of(Type.FOLLOW_UP, scene.voters(), "If controller.quorum.voters is set, check that it is the same on all "
+                    + "of them."), scene.compare(Type.FOLLOW_UP));
+            case "E12" -> new Fault("The quorum can split: " + scene.leaderName() + " became leader without a majority of the "
+                + "votes.", MISSED_VOTERS,
+                scene.onConcerned(Type.STOP, "Stop Kafka now, before the other voters come back."), scene.holdAll(),
+                Action.of(Type.CHECK, scene.voters(), "Copy the log directory and repeat the audit, to see whether the other "
+                    + "voters have elected a leader of their own."),
+                Action.of(Type.FOLLOW_UP, "If there is no second leader, start the other voters first, and then "
+                    + scene.concernedName()
+                    + ", one at a time. Restart each controller once more after it has caught up.")).as(Urgency.ACT_NOW);
+            default -> ofVoters(scene);
+        };
+    }
+
+    private static Fault ofVoters(Scene scene) {
+        return switch (scene.finding().ruleId()) {
+            case "V01" -> new Fault("The list of voters has one node id or one disk twice, for " + scene.concernedName() + ".",
+                "Two controllers were formatted with the same id, a volume was cloned, or the record was written by hand.",
+                scene.onConcerned(Type.ADMINISTER, "Compare directory.id in meta.properties with the list of voters, and remove "
+                    + "the wrong entry with `kafka-metadata-quorum.sh remove-controller`."));
+            case "V02" -> new Fault("The list of voters has no directory id for " + scene.concernedName() + ", so it could vote "
+                + "with an empty disk.", NOT_KAFKA, Action.of(Type.ADMINISTER, REJOIN.formatted(scene.concernedName())));
+            case "V03" -> new Fault("The list of voters " + scene.place() + " is empty, so no leader can be elected.", NOT_KAFKA,
+                Action.of(Type.FOLLOW_UP, "Plan a recovery from the log of " + scene.nodeName()
+                    + " that ends before that record.")
+                    .tool("recover", (scene.finding().where().offset().isPresent()
+                        ? "--before " + scene.finding().where().offset().getAsLong() + " " : "") + "--voters " + scene.node()
+                        .stream().map(String::valueOf).findFirst()
+                        .orElse("IDS") + " --plan"));
+            case "V06" -> new Fault("The log has kraft.version as an ordinary feature " + scene.place() + ", where Kafka ignores "
+                + "it.", "Early versions of dynamic quorums wrote it that way.",
+                Action.of(Type.FOLLOW_UP, "Check with `kafka-features.sh describe` that " + scene.votersName() + " run with the "
+                    + "kraft.version that you expect."));
+            case "V08" -> new Fault("The voters and kraft.version 1 are not recorded together " + scene.place() + ".", NOT_KAFKA,
+                scene.compare(Type.FOLLOW_UP), scene.dump());
+            case "V09" -> new Fault("kraft.version is set to a lower or unknown level " + scene.place() + ".",
+                "A newer release of Kafka wrote the record, or it was edited.",
+                Action.of(Type.FOLLOW_UP, scene.voters(), "Check which release of Kafka runs. If it is newer than this tool, "
+                    + "repeat the audit with a newer kraft-audit."), scene.dump());
+            case "V11" -> new Fault("The other voters have no address at which to reach " + scene.concernedName() + ".",
+                "Its controller.listener.names differs from theirs, in the names or in their order.",
+                scene.onConcerned(Type.FOLLOW_UP, "Set controller.listener.names as on the other voters, and restart the node. "
+                    + "It then updates its address."));
+            case "V12" -> new Fault("The address that is recorded for " + scene.concernedName() + " cannot be connected to.",
+                "Its listeners have a wildcard host or port 0, and advertised.listeners is not set.",
+                scene.onConcerned(Type.FOLLOW_UP, "Set advertised.listeners to a host and port that the other nodes can reach, "
+                    + "and restart the node."));
+            case "V13" -> new Fault("The same address is recorded for " + scene.concernedName() + ".",
+                "They advertise a loopback address, or that of a load balancer.",
+                scene.onConcerned(Type.FOLLOW_UP, "Set advertised.listeners to the node's own address, and restart one node "
+                    + "after the other."));
+            case "V14" -> new Fault("The kraft.version in force is not supported by " + scene.concernedName() + ".",
+                "The node was downgraded to an older release of Kafka, or the record was written by hand. It still counts in "
+                    + "every majority.", scene.onConcerned(Type.FOLLOW_UP,
+                    "Install the release of Kafka that the other voters run."));
+            case "V15" -> new Fault("The list of voters " + scene.place() + " has a negative node id.", NOT_KAFKA,
+                scene.hold("Do not start the node from these files."), scene.compare(Type.CHECK));
+            case "V20" -> new Fault("A feature level that is in force is not supported by " + scene.concernedName() + ".",
+                "The node was downgraded to an older release of Kafka, or it is gone and was never unregistered.",
+                scene.onConcerned(Type.FOLLOW_UP, "Install the release of Kafka that the other nodes run. If the node is gone "
+                    + "for good and holds no replicas, unregister it with `kafka-cluster.sh` instead."));
+            default -> ofChanges(scene);
+        };
+    }
+
+    private static Fault ofChanges(Scene scene) {
+        Action review = Action.of(Type.FOLLOW_UP,
+            "Check that " + scene.votersName() + (scene.voters().size() == 1 ? " is the voter"
+            : " are the voters") + " that you want, and repeat any change that is missing.").tool("voters", "");
+        return switch (scene.finding().ruleId()) {
+            case "V04" -> new Fault("Several voters were changed at once " + scene.place() + ", although Kafka changes one at a "
+                + "time.", "Somebody forced the change, a second change was queued behind the first (KAFKA-20740), or records "
+                + "between the two are missing.", review);
+            case "V05" -> new Fault("The voters were replaced in one step " + scene.place() + ", so committed records can have "
+                + "been lost.", "A majority of the new voters need not include anyone who had the records of the old majority. "
+                + "Only a forced change does that.", review, scene.compare(Type.FOLLOW_UP));
+            case "V16" -> new Fault("The voters were changed " + scene.place()
+                + ", although nothing shows that the previous change "
+                + "was committed.",
+                "Two changes came in quick succession while the leader was stalled. The second can undo the first.", review);
+            case "V17" -> new Fault("The log shows " + scene.leaderName() + " changing other voters as soon as it became leader.",
+                NOT_KAFKA, review, scene.dump());
+            case "V22" -> new Fault("The voters were set by hand " + scene.place() + ", and not by a leader.",
+                "That is how a quorum is recovered after it has lost its majority. Committed records that the chosen copy "
+                    + "lacked were lost.", Action.of(Type.FOLLOW_UP, "If the recovery of " + scene.votersName() + " was yours, "
+                    + "keep its manifest.json with the case. Otherwise find out who replaced the metadata log."));
+            case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
+                + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
+                + "truncated its log.", scene.hold("Do not start the node from this checkpoint."), scene.compare(Type.CHECK));
+            case "C12" -> new Fault("The controllers were formatted with different lists of voters.",
+                "`kafka-storage.sh format` got different options on " + scene.nodeName() + " than on another controller. If two "
+                    + "lists each have a majority of their own, two quorums form (KAFKA-19489).",
+                Action.of(Type.FOLLOW_UP, scene.node(), "If the cluster has never run, move the log directory aside and format "
+                    + "a new one with the same --initial-controllers as the others."), scene.compare(Type.FOLLOW_UP));
+            case "I08" -> new Fault("The controllers disagree about who the voters are, so they can elect two leaders.",
+                "controller.quorum.voters is different on " + scene.nodeName() + " than on another node.",
+                Action.of(Type.HOLD, "Start no node until controller.quorum.voters is the same on " + scene.nodeName()
+                    + " and all the others."));
+            default -> ofVersions(scene);
+        };
+    }
+
+    private static Fault ofVersions(Scene scene) {
+        Action release = Action.of(Type.FOLLOW_UP, scene.voters(), "Check which release of Kafka runs, and do not go back to an "
+            + "older one: it may stop at this record.");
+        return switch (scene.finding().ruleId()) {
+            case "M01" -> new Fault("metadata.version is set to a level that no release of Kafka has, " + scene.place() + ".",
+                NOT_KAFKA, scene.dump());
+            case "M02" -> new Fault("metadata.version was lowered " + scene.place() + ", across a change of the log's format.",
+                "Somebody forced a downgrade, or the log has records of two clusters.", release);
+            case "M04" -> new Fault("A record " + scene.place() + " does not fit the metadata.version that was in force.",
+                "A controller has a bug, a downgrade was forced, or the log was put together from two.", release, scene.dump());
+            case "M05" -> new Fault("A feature has a level that the other levels do not allow, " + scene.place() + ".",
+                "The level was forced, or metadata.version was lowered below what the feature needs.",
+                Action.of(Type.FOLLOW_UP, "Have " + scene.votersName() + " lower that feature or raise metadata.version, with "
+                    + "`kafka-features.sh`."));
+            case "M06" -> new Fault("The record " + scene.place() + " does not match the registration of "
+                + Names.nodes("broker", scene.concerned()) + ", and nodes can stop at it.",
+                "The log has records of two clusters, it was edited or restored, or a controller has a bug. The disk is not at "
+                    + "fault, because the checksum is correct.", scene.compare(Type.FOLLOW_UP), scene.dump());
+            case "M07" -> new Fault("The same producer ids were handed out twice, the second time to "
+                + Names.nodes("broker", scene.concerned()) + ".", "The log was restored or edited, or a controller has a bug. "
+                + "Brokers can take one producer's messages for duplicates of another's.",
+                Action.of(Type.FOLLOW_UP, "Restart the idempotent and transactional producers that are connected to "
+                    + Names.nodes("broker", scene.concerned()) + ", and look for rejected or missing messages."));
+            default -> ofClusterId(scene);
+        };
+    }
+
+    private static Fault ofClusterId(Scene scene) {
+        boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
+        String fails = provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
+        Action build = Action.of(Type.FOLLOW_UP, scene.voters(), "Find out whether this build of Kafka has KIP-1262; no release "
+            + "up to 4.4 does. If it has, repeat the audit with its record key and first level, as in --profile "
+            + "key=30,level=34.");
+        Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
+            + "format every new node with --cluster-id. A node without it depends on the record.");
+        return switch (scene.finding().ruleId()) {
+            case "M10" -> new Fault(fails + "metadata.version requires a cluster id record that is missing.",
+                "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 allows the "
+                    + "level as an unstable feature, but does not have KIP-1262.", build, keepId);
+            case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",
+                "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
+                keepId);
+            case "M12" -> new Fault(fails + "a second, different cluster id is recorded " + scene.place() + ".",
+                "The controllers were formatted with different ids, or these are the files of two clusters.",
+                Action.of(Type.FOLLOW_UP, scene.voters(), "Compare cluster.id in meta.properties with the id that the brokers "
+                    + "use."), Action.of(Type.FOLLOW_UP, FORMAT_AGAIN.formatted("a node with the wrong cluster id")));
+            case "M13" -> new Fault(fails + "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
+                + "it.", "An upgrade wrote its records in the wrong order, or this build of Kafka uses that record key for "
+                + "something else.", build);
+            case "M14" -> new Fault(fails + scene.concernedName() + " has another cluster id than the metadata log.",
+                "The node was formatted with the wrong id, or its directory is from another cluster.",
+                scene.hold("Do not start the node until you know which cluster its directory belongs to. If it is another one, "
+                    + "do not edit meta.properties."));
+            case "M16" -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
+                "`kafka-storage.sh format` got a new random id on each node, or the volume of " + scene.nodeName()
+                    + " is from another cluster.",
+                Action.of(Type.FOLLOW_UP, "Find out which cluster id the clients and brokers use, and whether " + scene.nodeName()
+                    + " has it."), Action.of(Type.FOLLOW_UP, "On a node that has another id and has never run, move the log "
+                    + "directory aside and format a new one with the right id. If it has run, keep a copy of meta.properties and "
+                    + "correct the id, but never where the log belongs to another cluster."));
+            case "M17" -> new Fault(fails + "a checkpoint of " + scene.nodeName()
+                + " does not have exactly one cluster id record.",
+                "The release of Kafka that wrote the checkpoint does not know the record, or the file was edited.", build,
+                keepId);
+            default -> ofCopies(scene);
+        };
+    }
+
+    private static Fault ofCopies(Scene scene) {
+        return switch (scene.finding().ruleId()) {
+            case "I07" -> new Fault("The disk of " + scene.nodeName() + " has the same directory id as that of another node.",
+                "A volume was cloned, or a log directory was copied from one node to the other.",
+                Action.of(Type.FOLLOW_UP, "See which node the list of voters has with that directory id: " + scene.nodeName()
+                    + " or the other one.").tool("voters", "--details"),
+                Action.of(Type.FOLLOW_UP, FORMAT_AGAIN.formatted("the node that only has a clone of the disk")));
+            case "R03" -> new Fault("Two unrelated metadata logs have the same cluster id.",
+                "Controllers were formatted again with the old id, or two quorums were formatted at once (KAFKA-19489). Test "
+                    + "clusters with a fixed id look the same.",
+                Action.of(Type.HOLD, "Start no node and restart no broker: a new quorum overwrites the old metadata on the "
+                    + "brokers."), Action.of(Type.CHECK, "Find out which log belongs to the cluster. If controllers were "
+                    + "formatted again, stop them and recover from a copy of the old log.").tool("compare", ""));
+            case "R04" -> new Fault("Two different disks claim to be " + scene.nodeName() + ".",
+                "The copies include an old disk or a backup, or two nodes have the same node.id.",
+                Action.of(Type.FOLLOW_UP, scene.node(), "If two machines run with this id, stop the one whose directory id is "
+                    + "not in the list of voters. Otherwise leave the old disk out of the audit.").tool("voters", "--details"));
+            case "R05" -> new Fault("The metadata log of " + scene.nodeName() + " has other records than another copy, in the "
+                + "same epoch.", "A controller was restored from an older disk and led that epoch again, or a log was edited.",
+                scene.holdAll(), scene.compare(Type.CHECK)).as(Urgency.ACT_NOW);
+            case "R06" -> new Fault("Committed metadata was lost: a later leader went on without it, and " + scene.nodeName()
+                + " followed.", "A voter came back with an empty or older disk and voted for a log without those records, or a "
+                + "single voter lost power before they were on disk.", scene.holdAll(),
+                Action.of(Type.CHECK, "See which records " + scene.nodeName() + " lacks. Then either recover from the copy that "
+                    + "has them, or make those changes again.").tool("compare", "")).as(Urgency.LOST);
+            case "R07" -> new Fault("The controllers have lost metadata that " + scene.nodeName() + " still has.",
+                "Their disks did not survive a restart, a volume was not mounted, or they were all formatted again.",
+                Action.of(Type.STOP, "Stop " + scene.votersName() + " now. If they elect a leader, the brokers discard their own "
+                    + "metadata."), Action.of(Type.CHECK, "See how much only " + scene.nodeName() + " has, and which part of it "
+                    + "is proven.").tool("compare", "")).as(Urgency.ACT_NOW);
+            case "R08" -> new Fault("Committed records are missing from the copies of the controllers.",
+                "Disks were lost or restored, or not copied in full. These voters could elect a leader that lacks the records.",
+                scene.holdAll(), Action.of(Type.CHECK, scene.voters(), "Look for a disk or a backup whose metadata log goes "
+                    + "further, and repeat the audit with it.")).as(Urgency.ACT_NOW);
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,97 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.copy.CopyHistory;
+
+/** The nodes that have to do with a finding, and the steps that many diagnoses share. */
+record Scene(Finding finding, Optional<ClusterReport> cluster) {
+    private Optional<CopyHistory> copy() {
+        return cluster.flatMap(report -> report.cluster().copy(finding.where().copy()));
+    }
+
+    /** The node whose files show the finding; empty if it is unknown. */
+    List<Integer> node() {
+        return copy().stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
+    }
+
+    /** The nodes that the finding names, or else the one whose files show it. */
+    List<Integer> concerned() {
+        return finding.nodes().isEmpty() ? node() : finding.nodes();
+    }
+
+    List<Integer> voters() {
+        return cluster.map(report -> QuorumAtEnd.of(report.analysis()).voters()).orElse(List.of()).stream()
+            .filter(id -> id >= 0).toList();
+    }
+
+    /** Such as {@code controller 1}. */
+    String name(List<Integer> ids) {
+        if (ids.isEmpty()) {
+            return finding.where().copy().isEmpty() ? "a node" : finding.where().copy();
+        }
+        return cluster.map(report -> Nodes.of(report.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids));
+    }
+
+    String nodeName() {
+        return name(node());
+    }
+
+    String concernedName() {
+        return name(concerned());
+    }
+
+    String votersName() {
+        return voters().isEmpty() ? "the controllers" : Names.nodes("controller", voters());
+    }
+
+    /** The leader of the finding's epoch. */
+    String leaderName() {
+        return copy().stream().flatMap(copy -> copy.state().events().only(Event.LeaderChange.class))
+            .filter(election -> finding.where().epoch().equals(OptionalInt.of(election.at().epoch()))).findFirst()
+            .map(election -> "controller " + election.leaderId()).orElse("a controller");
+    }
+
+    /** Such as {@code at offset 10}. */
+    String place() {
+        OptionalLong offset = finding.where().offset();
+        return offset.isPresent() ? "at offset " + offset.getAsLong() : "in a checkpoint of " + nodeName();
+    }
+
+    /** What an earlier capture shows is no reason to keep a node down today, and neither is a copy of an unknown node. */
+    boolean isOfCurrentCopy() {
+        return !node().isEmpty() && cluster.orElseThrow().cluster().series().isCurrent(finding.where().copy());
+    }
+
+    Action hold(String words) {
+        return Action.of(isOfCurrentCopy() ? Type.HOLD : Type.CHECK, concerned(), words);
+    }
+
+    Action holdAll() {
+        return Action.of(Type.HOLD, "Start no node that is down, and keep every copy.");
+    }
+
+    Action compare(Type type) {
+        return Action.of(type, "Compare the copies of " + votersName() + ", to see where their logs differ.").tool("compare", "");
+    }
+
+    /** Shows the record of the finding. */
+    Action dump() {
+        Action look = Action.of(Type.FOLLOW_UP, "Keep the copy of " + nodeName() + " as evidence, and ask whether anybody "
+            + "edited or restored its files. This command shows the record.");
+        return look.tool("dump", Quote.shell(FindingWords.where(finding)));
+    }
+
+    Action onConcerned(Type type, String words) {
+        return Action.of(type, concerned(), words);
+    }
+}

@@ -1,0 +1,24 @@
+package kraftaudit.audit.quorum;
+
+import java.util.Optional;
+import kraftaudit.audit.answers.Transition;
+
+/**
+ * A line of the central table as people read it: a row, or a change of the voters on another branch. Words that do not apply
+ * are empty.
+ *
+ * @param from   milliseconds since 1970; -1 if unknown
+ * @param change what is new in this line, and anything else that a reader has to know about it
+ */
+public record QuorumLine(long from, Optional<QuorumRow> row, Optional<Transition> aside, String voters, String change,
+    String proof, String level, String check) {
+    public String highWatermarks() {
+        return row.filter(inLog -> inLog.first().isPresent())
+            .map(inLog -> QuorumWords.range(inLog.first().orElseThrow(), inLog.last().orElseThrow())).orElse("");
+    }
+
+    /** Whether a check fails in it, or it is a change that the main branch does not have. */
+    public boolean isTrouble() {
+        return row.map(inLog -> inLog.result() == QuorumRow.Result.FAIL).orElse(true);
+    }
+}
