@@ -33,6 +33,8 @@ import kraftaudit.replay.health.Incident;
  */
 public final class AnswerBenchmark {
     private static final double LIMIT_MS = 200;
+    private static final double FIRST_SCREEN_AUDITS = 2;
+    private static final double CHANGES_AUDITS = 5;
     private static final int ROUNDS = 5;
 
     private final MainWindow window;
@@ -46,22 +48,44 @@ public final class AnswerBenchmark {
         view = window.view().orElseThrow();
     }
 
-    /** The only argument is the folder of a production week. */
+    /** The arguments are the folder of a production week and the launcher, whose audit sets the limits for loading. */
     public static void main(String[] args) {
         int code = 1;
         try {
-            code = opened(Path.of(args[0])).measure() ? 0 : 1;
+            double audit = secondsOfAudit(args[1], args[0]);
+            Loaded loaded = opened(Path.of(args[0]));
+            System.out.printf(Locale.ROOT, "audit %.1f s; first screen %.1f s (%.1f times); all changes %.1f s (%.1f times)%n",
+                audit,
+                loaded.firstScreen(), loaded.firstScreen() / audit, loaded.changes(), loaded.changes() / audit);
+            boolean quick = loaded.firstScreen() <= FIRST_SCREEN_AUDITS * audit && loaded.changes() <= CHANGES_AUDITS * audit;
+            code = new AnswerBenchmark(loaded.window()).measure() && quick ? 0 : 1;
         } catch (Exception failed) {
             failed.printStackTrace();
         }
         System.exit(code);
     }
 
-    private static AnswerBenchmark opened(Path capture) throws Exception {
+    /** The second run counts: the first one may have to build, and fills the cache of files. */
+    private static double secondsOfAudit(String launcher, String capture) throws Exception {
+        ProcessBuilder audit = new ProcessBuilder(launcher, "audit", "--fail-on", "never", capture)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT);
+        audit.start().waitFor();
+        long start = System.nanoTime();
+        if (audit.start().waitFor() != 0) {
+            throw new IllegalStateException("the audit failed");
+        }
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    /** With the seconds after which the first screen and the table of changes were there. */
+    private record Loaded(MainWindow window, double firstScreen, double changes) {
+    }
+
+    private static Loaded opened(Path capture) throws Exception {
+        long start = System.nanoTime();
         Platform.startup(() -> { });
         Path memory = Files.createTempDirectory("benchmark").resolve("window.json");
         AtomicReference<MainWindow> window = new AtomicReference<>();
-        long start = System.nanoTime();
         Screenshots.onWindow(() -> {
             window.set(new MainWindow(Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, memory));
             Stage stage = new Stage();
@@ -70,13 +94,13 @@ public final class AnswerBenchmark {
             window.get().open(List.of(capture), Optional.empty(), Optional.empty());
         });
         await(() -> window.get().view().isPresent(), 100);
-        System.out.printf(Locale.ROOT, "first screen after %.1f s%n", (System.nanoTime() - start) / 1e9);
+        double firstScreen = (System.nanoTime() - start) / 1e9;
         await(() -> window.get().view().orElseThrow().exploration().excerpt().get().changes().isPresent(), 100);
-        System.out.printf(Locale.ROOT, "all changes read after %.1f s%n", (System.nanoTime() - start) / 1e9);
+        double changes = (System.nanoTime() - start) / 1e9;
         System.gc();
         Runtime runtime = Runtime.getRuntime();
         System.out.println((runtime.totalMemory() - runtime.freeMemory() >> 20) + " MiB of memory in use");
-        return new AnswerBenchmark(window.get());
+        return new Loaded(window.get(), firstScreen, changes);
     }
 
     private static void await(BooleanSupplier condition, long pauseMs) throws Exception {

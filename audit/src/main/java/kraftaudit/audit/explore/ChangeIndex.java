@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.changes.ChangeGroup;
@@ -35,18 +36,18 @@ import kraftaudit.replay.state.Partitions;
 import kraftaudit.replay.state.Value;
 
 /**
- * Every change of a cluster, lost ones included, ready to be filtered. Changes of partitions come in millions and repeat
- * themselves, so each is kept as three numbers: the placement of its partition, what happened to it, and its offset.
+ * Every change of a cluster, lost ones included, ready to be filtered. Changes of partitions come in millions, so each is
+ * kept as a few numbers: the placement of its partition, what happened to it, and its offset.
  */
 public final class ChangeIndex {
     private static final String PARTITION = "partition ";
 
-    /** @param words the sentence after the name of the partition */
+    /** @param words the sentence after the name of the partition; empty if {@link RoutineValues} makes it */
     private record Effect(String words, PartitionSentences.Event event) {
     }
 
     /** A partition with its replicas before and after a change. Most partitions have only one such placement. */
-    private record Placement(Entity partition, Value before, Value after) {
+    private record Placement(Entity topic, int partition, Value before, Value after) {
     }
 
     /** The numbers that were given out while reading. */
@@ -59,9 +60,10 @@ public final class ChangeIndex {
      * @param others  its cause, and the settings of a new topic
      * @param head    the words for its cause; empty if it has none
      * @param offsets counted from its first record
+     * @param values  those of {@link RoutineValues}
      */
     private record Decision(Origin at, Status status, String copy, boolean aside, String words, String head, List<Change> others,
-                            int[] partitions, int[] effects, int[] offsets) {
+                            int[] partitions, int[] effects, int[] offsets, int[] values) {
     }
 
     private final List<Decision> decisions = new ArrayList<>();
@@ -72,6 +74,7 @@ public final class ChangeIndex {
     private final Map<Integer, BitSet> ofBrokers = new HashMap<>();
     private final List<Effect> effects = new ArrayList<>();
 
+    private final RoutineValues routine = new RoutineValues();
     /** The most partitions that one decision changed. */
     private int largest;
     private List<ChangeEntry> all = List.of();
@@ -102,29 +105,43 @@ public final class ChangeIndex {
         Optional<Branch> branch = cluster.branches().stream().sorted(Comparator.comparing(one -> !one.isMain()))
             .filter(one -> one.held().epochAt(at.offset()).equals(OptionalInt.of(at.epoch()))).findFirst().or(cluster::main);
         int count = ofPartitions.size();
-        Decision decision = new Decision(at, group.first().status(),
-            branch.flatMap(one -> one.copies().stream().findFirst()).orElse(""), !branch.map(Branch::isMain).orElse(true),
-            ChangeWords.of(group), group.cause().map(cause -> ChangeWords.of(cause.change())).orElse(""), List.copyOf(others),
-            new int[count], new int[count], new int[count]);
+        int[] placements = new int[count];
+        int[] itsEffects = new int[count];
+        int[] offsets = new int[count];
+        int[] values = new int[RoutineValues.WIDTH * count];
         for (int i = 0; i < count; i++) {
             Change change = ofPartitions.get(i);
             Difference replicas = change.of(Partitions.REPLICAS);
-            int placement = numbers.placements()
-                .computeIfAbsent(new Placement(change.entity(), replicas.before(), replicas.after()), this::number);
-            String sentence = ChangeWords.of(change);
-            Effect effect = new Effect(sentence.substring(PARTITION.length() + change.entity().name().length()),
-                PartitionSentences.event(change));
-            decision.partitions()[i] = placement;
-            decision.effects()[i] = numbers.effects().computeIfAbsent(effect, any -> append(effects, effect));
-            decision.offsets()[i] = (int) (change.at().offset() - at.offset());
+            Entity partition = change.entity();
+            placements[i] = numbers.placements().computeIfAbsent(
+                new Placement(partition.topic(), partition.partition(), replicas.before(), replicas.after()),
+                placement -> number(partition.name(), placement));
+            PartitionSentences.Event event = PartitionSentences.event(change);
+            String sentence = routine.keep(change, event, values, i) ? ""
+                : ChangeWords.of(change).substring(PARTITION.length() + change.entity().name().length());
+            itsEffects[i] = numbers.effects().computeIfAbsent(new Effect(sentence, event), effect -> append(effects, effect));
+            offsets[i] = (int) (change.at().offset() - at.offset());
         }
+        String head = group.cause().map(cause -> ChangeWords.of(cause.change())).orElse("");
+        String words = count < 2 || isOfTopic(others) ? ChangeWords.of(group)
+            : joined(head, PartitionSentences.summary(counts(itsEffects, IntStream.range(0, count).toArray())));
         largest = Math.max(largest, count);
-        decisions.add(decision);
+        decisions.add(new Decision(at, group.first().status(),
+            branch.flatMap(one -> one.copies().stream().findFirst()).orElse(""),
+            !branch.map(Branch::isMain).orElse(true), words, head, List.copyOf(others), placements, itsEffects, offsets, values));
     }
 
-    private int number(Placement placement) {
-        int number = append(partitions, placement.partition().name());
-        ofTopics.computeIfAbsent(placement.partition().topic().name(), any -> new ArrayList<>()).add(number);
+    private static boolean isOfTopic(List<Change> others) {
+        return !others.isEmpty() && others.get(0).entity().kind() == Kind.TOPIC;
+    }
+
+    private static String joined(String head, String effect) {
+        return head.isEmpty() ? effect : head + ": " + effect;
+    }
+
+    private int number(String name, Placement placement) {
+        int number = append(partitions, name);
+        ofTopics.computeIfAbsent(placement.topic().name(), any -> new ArrayList<>()).add(number);
         for (Value replicas : List.of(placement.before(), placement.after())) {
             if (replicas instanceof Value.Ids ids) {
                 ids.stream().forEach(broker -> ofBrokers.computeIfAbsent(broker, any -> new BitSet()).set(number));
@@ -190,16 +207,15 @@ public final class ChangeIndex {
 
     /** @param summaries those that were put into words already; few differ */
     private ChangeEntry part(Decision decision, int[] chosen, Map<Map<PartitionSentences.Event, Integer>, String> summaries) {
-        boolean ofTopic = !decision.others().isEmpty() && decision.others().get(0).entity().kind() == Kind.TOPIC;
-        if (ofTopic || chosen.length == decision.partitions().length) {
+        if (isOfTopic(decision.others()) || chosen.length == decision.partitions().length) {
             return whole(decision);
         }
         Origin at = decision.at();
         String words = decision.head();
         if (chosen.length > 0) {
             String effect = chosen.length == 1 ? sentence(decision, chosen[0])
-                : summaries.computeIfAbsent(counts(decision, chosen), PartitionSentences::summary);
-            words = words.isEmpty() ? effect : words + ": " + effect;
+                : summaries.computeIfAbsent(counts(decision.effects(), chosen), PartitionSentences::summary);
+            words = joined(words, effect);
             at = new Origin(at.offset() + decision.offsets()[chosen[0]], at.epoch(), at.timestamp(), at.checkpoint());
         }
         return new ChangeEntry(at, decision.status(), decision.copy(), decision.aside(), words,
@@ -207,13 +223,15 @@ public final class ChangeIndex {
     }
 
     private String sentence(Decision decision, int index) {
-        return PARTITION + partitions.get(decision.partitions()[index]) + effects.get(decision.effects()[index]).words();
+        String words = effects.get(decision.effects()[index]).words();
+        return PARTITION + partitions.get(decision.partitions()[index])
+            + (words.isEmpty() ? ": " + routine.words(decision.values(), index) : words);
     }
 
-    private Map<PartitionSentences.Event, Integer> counts(Decision decision, int[] chosen) {
+    private Map<PartitionSentences.Event, Integer> counts(int[] itsEffects, int[] chosen) {
         Map<PartitionSentences.Event, Integer> counts = new EnumMap<>(PartitionSentences.Event.class);
         for (int index : chosen) {
-            counts.merge(effects.get(decision.effects()[index]).event(), 1, Integer::sum);
+            counts.merge(effects.get(itsEffects[index]).event(), 1, Integer::sum);
         }
         return counts;
     }

@@ -1,6 +1,7 @@
 package kraftaudit.audit.words;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -163,14 +164,25 @@ public final class PartitionSentences {
         } else if (election.isUnclean()) {
             parts.add("got the unclean leader " + leader.after());
         } else if (change.has(Partitions.LEADER)) {
-            parts.add(count(leader.after()) == 0 ? "lost its leader" + (leader.before().isGiven() ? " " + leader.before() : "")
-                : !leader.before().isGiven() ? "has leader " + leader.after()
-                : count(leader.before()) == 0 ? "has leader " + leader.after() + " again"
-                : "leader " + leader.before() + " → " + leader.after());
+            parts.add(cleanLeader(leader));
         }
         if (change.has(Partitions.LEADER_RECOVERY_STATE) && !change.entity().partitionState().isRecovering()) {
             parts.add("leader " + leader.after() + " has recovered");
         }
+    }
+
+    private static String cleanLeader(Difference leader) {
+        return count(leader.after()) == 0 ? "lost its leader" + (leader.before().isGiven() ? " " + leader.before() : "")
+            : !leader.before().isGiven() ? "has leader " + leader.after()
+            : count(leader.before()) == 0 ? "has leader " + leader.after() + " again"
+            : "leader " + leader.before() + " → " + leader.after();
+    }
+
+    /** The words for a change of nothing but the ISR, the leader or both, without an unclean election. */
+    public static String routine(List<Difference> differences) {
+        return differences.stream().sorted(Comparator.comparing(difference -> difference.attribute().equals(Partitions.ISR)))
+            .map(difference -> difference.attribute().equals(Partitions.LEADER) ? cleanLeader(difference)
+                : ChangeSentences.step(name(difference.attribute()), difference)).collect(Collectors.joining("; "));
     }
 
     private static String name(String attribute) {

@@ -26,6 +26,12 @@ class ChangeIndexTest {
         AuditReport report = Rules.check(capture);
         ClusterReport cluster = report.clusters().get(0);
         ChangeIndex index = ChangeIndex.read(capture, cluster.cluster(), () -> false);
+        List<String> single = new ArrayList<>();
+        new ClusterChanges(capture, cluster.cluster(), 0, Long.MAX_VALUE)
+            .each(logged -> single.add(logged.change().at().offset() + " " + ChangeWords.of(logged.change())));
+        assertEquals(single.stream().sorted().toList(), index.of(Scope.ALL).stream().flatMap(entry -> entry.parts().stream())
+            .map(part -> part.offset() + " " + part.words()).sorted().toList());
+
         List<Scope> scopes = new ArrayList<>(new Explorer(capture, report, cluster, Triage.NONE).directory().find(""));
         assertTrue(scopes.size() > 1, scopes.toString());
         scopes.add(Scope.ALL);
