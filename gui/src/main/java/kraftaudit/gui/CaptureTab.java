@@ -158,6 +158,10 @@ final class CaptureTab extends Tab {
 
     private void show(Loading.Loaded result) {
         loaded = Optional.of(result);
+        if (result.clusters().isEmpty() && !result.capture().textLogs().files().isEmpty()) {
+            content.setCenter(new TextLogsView(result.capture().textLogs(), services));
+            return;
+        }
         if (result.clusters().isEmpty()) {
             problem(new Problem("No copy holds a metadata log",
                 "The files found are listed by: kraft-audit audit " + paths.stream().map(Path::toString)

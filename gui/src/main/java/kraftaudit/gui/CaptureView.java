@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +27,12 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Lookup;
 import kraftaudit.audit.Rule;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
@@ -53,7 +57,7 @@ import org.kordamp.ikonli.feather.Feather;
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */
 final class CaptureView extends BorderPane implements Links {
     /** The part of the right side that the timeline takes: usually, and while the tables are large. */
-    private static final double TIMELINE = 0.61;
+    private static final double TIMELINE = 0.62;
     private static final double SMALL_TIMELINE = 0.2;
 
     private final AuditReport report;
@@ -134,7 +138,7 @@ final class CaptureView extends BorderPane implements Links {
         timeline.setMinSize(0, 0);
         right = split(Orientation.VERTICAL, TIMELINE, picture, drawer);
         SplitPane left = split(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.36 : 0.28, findings, summary);
-        setTop(new VerdictBanner(answers, ofCluster, cluster.cluster().branches().size() > 1
+        setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0)));
         setCenter(split(Orientation.HORIZONTAL, 0.3, left, right));
         exploration.readChanges();
@@ -150,6 +154,7 @@ final class CaptureView extends BorderPane implements Links {
 
     private Map<Drawer.Section, Region> pages(ClusterAnswers answers) {
         Map<Drawer.Section, Region> pages = new EnumMap<>(Drawer.Section.class);
+        pages.put(Drawer.Section.VOTERS, VotersTable.of(exploration, services));
         pages.put(Drawer.Section.PARTITIONS, tables.partitions());
         pages.put(Drawer.Section.CHANGES, tables.changes());
         pages.put(Drawer.Section.LOGS, tables.logs());
@@ -183,11 +188,18 @@ final class CaptureView extends BorderPane implements Links {
             Diagnosis diagnosis = story.diagnosis().get();
             if (!diagnosis.partitions().isEmpty()) {
                 drawer.open(Drawer.Section.PARTITIONS);
+            } else if (diagnosis.findings().stream().limit(1).anyMatch(CaptureView::isAboutVoters)) {
+                drawer.open(Drawer.Section.VOTERS);
             } else {
                 boolean logged = !exploration.landmarks().linesOf(diagnosis).isEmpty();
                 drawer.open(logged ? Drawer.Section.LOGS : Drawer.Section.CHANGES);
             }
         }
+    }
+
+    private static boolean isAboutVoters(Finding finding) {
+        return EnumSet.of(Family.V, Family.M, Family.R).contains(finding.rule().family())
+            || finding.rule().family() == Family.E && finding.severity() == Severity.VIOLATION;
     }
 
     private static Button button(Feather icon, Action action, Consumer<Action> run) {
@@ -250,7 +262,7 @@ final class CaptureView extends BorderPane implements Links {
             return;
         }
         triage.diagnoses().stream().filter(exploration.explorer().diagnoses()::contains).findFirst()
-            .ifPresentOrElse(first -> exploration.tell(Story.of(first)), () -> drawer.open(Drawer.Section.CHANGES));
+            .ifPresent(first -> exploration.tell(Story.of(first)));
         if (model.cursor().get() == ClusterViewModel.NONE) {
             model.report().cluster().main().filter(main -> main.provenEnd() > 0)
                 .ifPresent(main -> model.cursor().set(model.clamped(main.provenEnd())));
@@ -392,7 +404,7 @@ final class CaptureView extends BorderPane implements Links {
             services.sheets().close();
             note(h, text.getText());
         });
-        services.sheets().show("write-note", "Note after offset " + Digits.grouped(h - 1), text, text, keep);
+        services.sheets().show("write-note", "Note at high watermark " + Digits.grouped(h), text, text, keep);
     }
 
     void note(long h, String text) {

@@ -6,6 +6,7 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
@@ -42,11 +43,12 @@ final class CursorStrip extends HBox {
             return;
         }
         Optional<VoterSpan> committed = StatePane.committed(model, h);
+        Optional<QuorumRow> row = explorer.quorumAt(h);
+        boolean split = row.flatMap(QuorumRow::facts).filter(QuorumRow.Facts::disputed).isPresent();
         fact("Committed voters", committed.map(span -> QuorumWords.voters(span) + " ("
-            + span.status().map(EntryWords::word).orElse("by configuration") + ")").orElse("unknown"), false);
-        Optional<QuorumRow> row = explorer.quorumAt(h).filter(its -> its.facts().isPresent());
-        fact("Cluster id record", row.map(QuorumWords::check).orElse("not examined"),
-            row.flatMap(QuorumRow::facts).filter(known -> known.check().fails()).isPresent());
+            + (split ? "split" : span.status().map(EntryWords::word).orElse("by configuration")) + ")").orElse("unknown"), split);
+        fact("Cluster id check", row.map(QuorumWords::check).orElse("not examined"),
+            row.filter(its -> its.clusterIdResult() == ClusterIdSpan.Result.FAIL).isPresent());
     }
 
     private String place(long h) {
@@ -54,7 +56,7 @@ final class CursorStrip extends HBox {
             return h == ClusterViewModel.NONE ? "No moment chosen" : "Before the first record";
         }
         String time = Digits.clock(model);
-        return "At " + (time.isEmpty() ? "" : time + ", ") + "offset " + Digits.grouped(h - 1) + model.statusAtCursor()
+        return "High watermark " + Digits.grouped(h) + (time.isEmpty() ? "" : ", " + time) + model.statusAtCursor()
             .filter(status -> status != Status.PROVEN).map(status -> ", " + EntryWords.word(status)).orElse("");
     }
 

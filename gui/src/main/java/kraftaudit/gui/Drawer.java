@@ -2,7 +2,10 @@ package kraftaudit.gui;
 
 import java.util.EnumMap;
 import java.util.Map;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
@@ -14,8 +17,8 @@ import javafx.scene.layout.VBox;
 final class Drawer extends VBox {
     /** A page of the drawer. */
     enum Section {
-        PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"), ACCESS("Access"), STATE("State"),
-        METADATA("Metadata"), RECORD("Record"), WHY("Why");
+        VOTERS("Voters"), PARTITIONS("Partitions"), CHANGES("Changes"), LOGS("Log events"), COPIES("Copies"), ACCESS("Access"),
+        STATE("State"), METADATA("Metadata"), RECORD("Record"), WHY("Proofs");
 
         private final String title;
 
@@ -23,16 +26,17 @@ final class Drawer extends VBox {
             this.title = title;
         }
 
-        /** Whether it is one of the tables that follow the selection. */
+        /** Whether it is one of the tables that follow the selection. Only those have a tab; the others share a menu. */
         boolean follows() {
-            return this == PARTITIONS || this == CHANGES || this == LOGS;
+            return this == VOTERS || this == PARTITIONS || this == CHANGES || this == LOGS;
         }
     }
 
     private final Map<Section, Region> pages;
     private final Map<Section, ToggleButton> tabs = new EnumMap<>(Section.class);
-    private Section section = Section.PARTITIONS;
-    private Section lastTable = Section.PARTITIONS;
+    private final MenuButton more = new MenuButton();
+    private Section section = Section.VOTERS;
+    private Section lastTable = Section.VOTERS;
 
     /** @param strip what stands above the tabs */
     Drawer(Node strip, Map<Section, Region> pages) {
@@ -43,13 +47,24 @@ final class Drawer extends VBox {
         head.getStyleClass().add("drawer-head");
         head.setMinHeight(USE_PREF_SIZE);
         for (Section each : pages.keySet()) {
+            String id = "section-" + each.name().toLowerCase(java.util.Locale.ROOT);
+            if (!each.follows()) {
+                MenuItem item = new MenuItem(each.title);
+                item.setId(id);
+                item.setOnAction(e -> open(each));
+                more.getItems().add(item);
+                continue;
+            }
             ToggleButton tab = new ToggleButton(each.title);
-            tab.setId("section-" + each.name().toLowerCase(java.util.Locale.ROOT));
+            tab.setId(id);
             tab.getStyleClass().add("section-tab");
             tab.setOnAction(e -> open(each));
             tabs.put(each, tab);
             head.getChildren().add(tab);
         }
+        more.setId("sections");
+        more.getStyleClass().add("section-tab");
+        head.getChildren().add(more);
         StackPane content = new StackPane();
         content.getChildren().addAll(pages.values());
         content.setMinSize(0, 0);
@@ -76,11 +91,13 @@ final class Drawer extends VBox {
             page.setManaged(each == wanted);
         });
         tabs.forEach((each, tab) -> tab.setSelected(each == wanted));
+        more.setText(wanted.follows() ? "More" : wanted.title);
+        more.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"), !wanted.follows());
     }
 
     /** Opens a page and gives it the keyboard. */
     void enter(Section wanted) {
         open(wanted);
-        (pages.get(wanted) instanceof RowTable<?> rows ? rows.table() : tabs.get(wanted)).requestFocus();
+        (pages.get(wanted) instanceof RowTable<?> rows ? rows.table() : more).requestFocus();
     }
 }

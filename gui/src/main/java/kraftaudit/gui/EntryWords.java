@@ -62,7 +62,7 @@ record EntryWords(String what, String when) {
                 doubt.outcome().rule().id());
         }
         if (entry instanceof Entry.Noted noted) {
-            return new EntryWords(noted.note().text(), "after offset " + Digits.grouped(noted.note().offset() - 1));
+            return new EntryWords(noted.note().text(), "at high watermark " + Digits.grouped(noted.note().offset()));
         }
         if (entry instanceof Entry.Folder folder) {
             return new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");

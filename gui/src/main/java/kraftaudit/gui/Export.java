@@ -51,7 +51,7 @@ enum Export {
         ClusterViewModel model = pane.model();
         return switch (this) {
             case PNG -> png(pane.image());
-            case SVG -> TimelineSvg.svg(pane.picture(), palette).getBytes(StandardCharsets.UTF_8);
+            case SVG -> TimelineSvg.svg(pane.wholePicture(), palette).getBytes(StandardCharsets.UTF_8);
             case CSV -> TimelineCsv.render(model.whole(), chosen(model), false).getBytes(StandardCharsets.UTF_8);
             case JSON -> Json.write(chosen(model).stream().map(c -> TimelineDocuments.item(c.item())).toList())
                 .getBytes(StandardCharsets.UTF_8);

@@ -184,7 +184,9 @@ final class FindingsPane extends VBox {
             if (entry instanceof Entry.Diagnosed diagnosed) {
                 HBox head = new HBox(8, Paragraphs.badge(diagnosed.diagnosis().urgency()), FactGrid.text(words.when(), "small"));
                 head.setAlignment(Pos.CENTER_LEFT);
-                lines.getChildren().addAll(head, sentence(words.what(), "plain"));
+                boolean leads = diagnosed.diagnosis() == entries.answers().triage().diagnoses().get(0);
+                lines.getChildren().addAll(head,
+                    leads ? sentence("See the headline above", "faint") : sentence(words.what(), "plain"));
             } else if (words.when().isEmpty()) {
                 lines.getChildren().add(sentence(words.what(), entry instanceof Entry.Heading ? "list-heading" : "faint"));
             } else {

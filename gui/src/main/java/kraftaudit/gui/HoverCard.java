@@ -7,7 +7,7 @@ import kraftaudit.audit.report.Glossary;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
-import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.timeline.Picture;
 import kraftaudit.replay.Status;
 
 /** The card at the pointer that describes the item under it. */
@@ -40,12 +40,12 @@ final class HoverCard extends VBox {
      *
      * @param time of its first record, -1 for none
      */
-    void show(Item item, Row row, long time, double x, double y) {
+    void show(Picture.Hit hit, long time, double x, double y) {
+        Item item = hit.item();
         String label = item.label().isEmpty() ? item.kind().words() : item.label();
         title.setText(CanvasPen.printable(item.kind() == Kind.VOTERS ? "Voters " + label : label));
-        when.setText(Digits.clock(time) + (item.isPlaced() ? "  offset " + Digits.grouped(item.offsetFrom())
-            + (item.offsetTo() > item.offsetFrom() + 1 ? " to " + Digits.grouped(item.offsetTo() - 1) : "") : ""));
-        where.setText(CanvasPen.printable(row.name() + item.status().map(status -> " · " + status).orElse("")));
+        when.setText(Digits.clock(time) + (item.isPlaced() ? "  " + hit.lane().where(item) : ""));
+        where.setText(CanvasPen.printable(hit.row().name() + item.status().map(status -> " · " + status).orElse("")));
         meaning.setText(term(item).flatMap(Glossary::find).map(text -> text.replaceFirst("(?s)(?<=\\.) .*", "")).orElse(""));
         setVisible(true);
         applyCss();

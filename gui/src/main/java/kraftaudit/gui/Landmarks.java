@@ -11,6 +11,10 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.Need;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.explore.Explorer;
@@ -33,6 +37,8 @@ import kraftaudit.replay.state.Origin;
 
 /** Connects diagnoses, incidents and rows with their marks on the timeline, in both directions. */
 final class Landmarks {
+    /** The rule that no two quorums committed different records. */
+    private static final String SPLIT = "R01";
     /** The least margin around an incident, in milliseconds and in records. */
     private static final double MARGIN_MS = 30_000;
     private static final double MARGIN_RECORDS = 60;
@@ -48,6 +54,31 @@ final class Landmarks {
         this.model = model;
         transitions = Transitions.of(model.report().cluster());
         findingMarks = FindingItems.of(model.report());
+        model.placeCursorBy(this::holdsAt);
+    }
+
+    /**
+     * The high watermark at which a mark holds. A finding about the cluster id holds where the check fails, which can be later
+     * than its record, and one about files at the end of the log.
+     */
+    private OptionalLong holdsAt(Item mark) {
+        Optional<Finding> finding = mark.kind().isFinding() ? findingOf(mark) : Optional.empty();
+        long next = mark.offsetFrom() + 1;
+        if (finding.filter(Landmarks::isAboutClusterId).isPresent()) {
+            Optional<ClusterIdSpan> failing = explorer.table().stream().flatMap(table -> table.clusterIdCheck().stream())
+                .filter(span -> span.result() == ClusterIdSpan.Result.FAIL && span.last() >= mark.offsetFrom()).findFirst();
+            if (failing.isPresent()) {
+                return OptionalLong.of(Math.max(failing.get().first(), Math.min(next, failing.get().last())));
+            }
+        }
+        if (mark.isPlaced()) {
+            return OptionalLong.of(next);
+        }
+        return model.report().cluster().main().stream().mapToLong(main -> main.held().endOffset()).findFirst();
+    }
+
+    private static boolean isAboutClusterId(Finding finding) {
+        return finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE;
     }
 
     List<Transition> transitions() {
@@ -101,10 +132,31 @@ final class Landmarks {
             case UNDER_MIN_ISR -> during(mark, Episode.Type.BELOW_MIN_ISR);
             case UNCLEAN_LEADER -> during(mark, Episode.Type.UNCLEAN_ELECTION);
             case FENCED, STARTING_OR_STOPPING -> during(mark, Episode.Type.BROKER_DOWN);
+            case DAMAGE -> told(diagnosis -> isMarkOf(diagnosis, mark));
             case SILENCE -> during(mark, Episode.Type.NO_QUORUM_LEADER);
             default -> mark.status().equals(Optional.of(Status.LOST)) ? lost(mark) : Optional.empty();
         };
         return story.orElse(Story.NONE);
+    }
+
+    /** Whether a red bar is that of a diagnosis: on one of its nodes, on the cluster id check, or on a side of the split. */
+    private boolean isMarkOf(Diagnosis diagnosis, Item bar) {
+        Optional<Subject> subject = model.lane(bar).map(Lane::subject);
+        if (subject.filter(its -> its.is(Subject.Type.CLUSTER_ID)).isPresent()) {
+            return diagnosis.findings().stream().anyMatch(Landmarks::isAboutClusterId);
+        }
+        if (subject.filter(its -> its.is(Subject.Type.FINDINGS)).isPresent()) {
+            return diagnosis.rules().contains(SPLIT);
+        }
+        return explorer.marksOnNodes(diagnosis).stream().anyMatch(own -> own == bar);
+    }
+
+    private Optional<Item> barOf(Diagnosis diagnosis) {
+        if (!diagnosis.rules().contains(SPLIT)) {
+            return explorer.marksOnNodes(diagnosis).stream().findFirst();
+        }
+        return model.whole().lanes().stream().filter(lane -> lane.subject().is(Subject.Type.FINDINGS))
+            .flatMap(lane -> lane.items().stream()).filter(item -> item.kind() == Kind.DAMAGE).findFirst();
     }
 
     private Optional<Story> told(Predicate<Diagnosis> tells) {
@@ -129,8 +181,13 @@ final class Landmarks {
     void show(Story story) {
         Optional<Diagnosis> diagnosis = story.diagnosis().filter(explorer.diagnoses()::contains);
         Optional<Transition> change = diagnosis.flatMap(this::changeOf);
+        Optional<Item> bar = diagnosis.filter(its -> linesOf(its).isEmpty() || its.urgency() == Urgency.ACT_NOW)
+            .flatMap(this::barOf);
         if (change.isPresent()) {
             show(change.get());
+            showWholeAxis();
+        } else if (bar.isPresent()) {
+            model.show(bar.get());
             showWholeAxis();
         } else if (story.incident().isPresent() && diagnosis.equals(story.diagnosis())) {
             show(story.incident().get());

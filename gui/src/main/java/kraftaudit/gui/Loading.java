@@ -61,7 +61,7 @@ final class Loading extends Task<Loading.Loaded> implements Pipe.Progress {
         boolean whole = false;
         try {
             updateMessage(paths.stream().anyMatch(Archives::isArchive) ? "Unpacking" : "Looking for log directories");
-            CaptureInput capture = Pipe.load(CaptureFinder.findGiven(archives.given(paths)), services.settings(), this);
+            CaptureInput capture = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(paths)), services.settings(), this);
             AuditReport report = services.audit().apply(capture);
             stopIfCancelled();
             updateProgress(1, 1);

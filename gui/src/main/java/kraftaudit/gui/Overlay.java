@@ -25,11 +25,12 @@ import kraftaudit.replay.state.Origin;
  * Draws the cursor, the pin, the selection and the notes over the lanes.
  *
  * @param pen has drawn the lanes
- * @param top y coordinate of the first line of the layout
+ * @param layout the lines in view
  * @param incidents those that get a band
  */
-record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palette palette, double top,
+record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palette palette, Layout layout,
                List<Incident> incidents) {
+    private static final double TOP = TimelinePane.RULER;
     /** The least width of an incident, in pixels. */
     private static final double LEAST_BAND = 10;
     /** Narrower bars, in pixels, are easily missed. */
@@ -84,15 +85,17 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
     }
 
     /** The background of the row that the keys act on. */
-    void currentRow(Layout.Line line, double width) {
+    void currentRow(Layout.Line current, double width) {
         gc.setFill(Color.web(palette.stroke(Look.PENDING), 0.14));
-        gc.fillRect(line.left(), top + line.y(), Math.min(width, line.right()) - line.left(), line.height());
+        layout.lines().stream().filter(line -> line.group() == current.group() && line.row().equals(current.row()))
+            .forEach(line -> gc.fillRect(line.left(), TOP + line.y(), Math.min(width, line.right()) - line.left(),
+            line.height()));
     }
 
     /** The signs of rows that a click opens or closes, like those of the headings. */
     void openers() {
-        for (Layout.Line line : model.layout().get().lines()) {
-            line.row().filter(model::opens).ifPresent(row -> pen.text(5, top + line.y() + line.height() / 2 + 4,
+        for (Layout.Line line : layout.lines()) {
+            line.row().filter(model::opens).ifPresent(row -> pen.text(5, TOP + line.y() + line.height() / 2 + 4,
                 model.choice().get().folded().contains(row.key()) ? "▸" : "▾", Pen.Type.HEADING, Pen.Align.LEFT));
         }
     }
@@ -127,7 +130,7 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
     private void frame(double x, double width, Layout.Line line) {
         gc.setStroke(Color.web(palette.text()));
         gc.setLineWidth(2);
-        gc.strokeRoundRect(TimelinePane.GUTTER + x, top + line.y() + 2, width, line.height() - 4, 6, 6);
+        gc.strokeRoundRect(TimelinePane.GUTTER + x, TOP + line.y() + 2, width, line.height() - 4, 6, 6);
         gc.setLineWidth(1);
     }
 

@@ -73,6 +73,7 @@ final class RowTable<T> extends VBox {
     private Rows<T> found = new Rows<>(List.of(), "");
     /** The query that still has to be run. */
     private Optional<Query<T>> due = Optional.empty();
+    private Optional<T> followed = Optional.empty();
     private boolean refilling;
 
     /**
@@ -235,6 +236,22 @@ final class RowTable<T> extends VBox {
         table.getSelectionModel().clearSelection();
     }
 
+    /** Selects a row, now or once it is there, without telling anybody that it was chosen. */
+    void follow(Optional<T> row) {
+        followed = row;
+        int index = row.map(table.getItems()::indexOf).orElse(-1);
+        if (index >= 0 && index != table.getSelectionModel().getSelectedIndex()) {
+            refilling = true;
+            table.getSelectionModel().clearAndSelect(index);
+            refilling = false;
+            // The table knows the heights of its rows only after it has laid them out.
+            Platform.runLater(() -> {
+                table.layout();
+                table.scrollTo(Math.max(0, table.getSelectionModel().getSelectedIndex() - 2));
+            });
+        }
+    }
+
     /** Shows the rows of a query. A hidden table runs it when it is shown. */
     void show(Query<T> query) {
         due = Optional.of(query);
@@ -319,6 +336,7 @@ final class RowTable<T> extends VBox {
         }
         table.scrollTo(Math.max(0, top - 1));
         refilling = false;
+        follow(followed);
         String count = (arranged.size() < rows.all().size() ? Names.number(arranged.size()) + " of " : "")
             + (rows.all().isEmpty() ? "No " + noun : Names.count(rows.all().size(), noun));
         note.setText(CanvasPen.printable(count + " " + rows.note()));

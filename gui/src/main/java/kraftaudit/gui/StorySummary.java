@@ -53,11 +53,11 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
     }
 
     private void diagnosis(Paragraphs out, Diagnosis diagnosis, boolean inBanner) {
-        HBox head = new HBox(8, Paragraphs.badge(diagnosis.urgency()),
-            FactGrid.text(EntryWords.of(new Entry.Diagnosed(diagnosis)).when(), "small"));
-        head.setAlignment(Pos.CENTER_LEFT);
-        out.add(head);
         if (!inBanner) {
+            HBox head = new HBox(8, Paragraphs.badge(diagnosis.urgency()),
+                FactGrid.text(EntryWords.of(new Entry.Diagnosed(diagnosis)).when(), "small"));
+            head.setAlignment(Pos.CENTER_LEFT);
+            out.add(head);
             out.text(diagnosis.summary(), "strong");
         }
         if (exploration.explorer().diagnoses().contains(diagnosis)) {

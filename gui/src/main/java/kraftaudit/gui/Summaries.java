@@ -200,10 +200,7 @@ final class Summaries {
             out.fact("Time", item.kind().isMark() ? TimeWords.second(from)
                 : TimeWords.period(from, until) + " (" + TimeWords.lasted(until - from) + ")");
         }
-        if (item.isPlaced()) {
-            out.fact("Offset", Names.number(item.offsetFrom())
-                + (item.offsetTo() > item.offsetFrom() + 1 ? " to " + Names.number(item.offsetTo() - 1) : ""));
-        }
+        lane.filter(any -> item.isPlaced()).ifPresent(its -> out.fact("In the log", its.where(item)));
         item.status().ifPresent(status -> out.fact("Commit status", EntryWords.word(status)));
         recordLink(out, item.locator());
     }

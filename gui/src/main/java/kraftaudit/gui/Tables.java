@@ -54,9 +54,9 @@ final class Tables {
         changes = new RowTable<>("changes", "change", changeColumns(), services.queries(), services.saver());
         changes.onRow(row -> exploration.inspect(new Focus.OfChange(row)), row -> links.record(row.locator()),
             row -> row.status() == Status.LOST);
-        logs = new RowTable<>("log-events", "log event", logColumns(), services.queries(), services.saver());
+        logs = ofLogs(services);
         logs.onRow(row -> exploration.inspect(new Focus.OfLog(row)), row -> exploration.inspect(new Focus.OfLog(row)),
-            row -> row.row().level().compareTo(LogLevel.ERROR) >= 0);
+            Tables::isError);
         List.of(partitions, changes, logs).forEach(table -> table.add(showAll()));
 
         PauseTransition calm = new PauseTransition(CALM);
@@ -68,6 +68,14 @@ final class Tables {
         });
         exploration.excerpt().addListener(any -> refresh());
         refresh();
+    }
+
+    static RowTable<LogEntry> ofLogs(WindowServices services) {
+        return new RowTable<>("log-events", "log event", logColumns(), services.queries(), services.saver());
+    }
+
+    static boolean isError(LogEntry entry) {
+        return entry.row().level().compareTo(LogLevel.ERROR) >= 0;
     }
 
     RowTable<PartitionEntry> partitions() {
@@ -122,7 +130,7 @@ final class Tables {
         if (viewport.axis() == Axis.TIME) {
             return "from " + TimeWords.period((long) viewport.from(), (long) viewport.to());
         }
-        return "at offsets " + Names.number((long) viewport.from()) + " to " + Names.number((long) viewport.to());
+        return "at high watermarks " + Names.number((long) viewport.from()) + " to " + Names.number((long) viewport.to());
     }
 
     private static String about(Story story, Span span, String range) {

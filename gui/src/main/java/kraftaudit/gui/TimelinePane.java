@@ -129,21 +129,33 @@ final class TimelinePane extends Region {
         return canvas.getHeight() / textScale - RULER;
     }
 
-    /** Converts a y coordinate on the canvas to one in the layout. */
-    double layoutY(double y) {
-        return y - RULER + scroll.getValue();
+    private LanesInView inView() {
+        Layout all = model.layout().get();
+        double answers = all.lines().stream().filter(line -> line.row().filter(model::isAnswer).isPresent())
+            .mapToDouble(Layout.Line::height).sum();
+        return new LanesInView(all, viewHeight() < 2 * answers ? 0 : answers, viewHeight(), scroll.getValue());
     }
 
+    /** The lanes in view. */
     Picture picture() {
-        return new Picture(model.timeline().get(), model.layout().get(), model.viewport().get(), GUTTER, ending, model.planned());
+        return picture(inView().layout());
+    }
+
+    /** All lanes, also those that would have to be scrolled into view. */
+    Picture wholePicture() {
+        return picture(model.layout().get());
+    }
+
+    private Picture picture(Layout layout) {
+        return new Picture(model.timeline().get(), layout, model.viewport().get(), GUTTER, ending, model.planned());
     }
 
     Optional<Picture.Hit> hit(double x, double y) {
-        return y < RULER ? Optional.empty() : picture().hit(x, layoutY(y));
+        return y < RULER ? Optional.empty() : picture().hit(x, y - RULER);
     }
 
     Optional<Layout.Line> lineAt(double x, double y) {
-        return y < RULER ? Optional.empty() : model.layout().get().at(x, layoutY(y));
+        return y < RULER ? Optional.empty() : inView().at(x, y - RULER);
     }
 
     void scrollBy(double pixels) {
@@ -151,7 +163,7 @@ final class TimelinePane extends Region {
     }
 
     void scrollPage(int pages) {
-        scrollBy(pages * Math.max(40, viewHeight() - 40));
+        scrollBy(pages * Math.max(40, viewHeight() - inView().fixed() - 40));
     }
 
     /** Scrolls the row of an item into view. */
@@ -161,14 +173,8 @@ final class TimelinePane extends Region {
     }
 
     private void reveal(Layout.Line line) {
-        if (viewHeight() < 40) {
-            return;
-        }
-        double top = scroll.getValue();
-        if (line.y() < top) {
-            scroll.setValue(line.y());
-        } else if (line.y() + line.height() > top + viewHeight()) {
-            scroll.setValue(Math.min(scroll.getMax(), line.y() + line.height() - viewHeight()));
+        if (viewHeight() >= 40) {
+            scroll.setValue(Math.min(scroll.getMax(), inView().scrolledTo(line)));
         }
     }
 
@@ -214,9 +220,9 @@ final class TimelinePane extends Region {
         double bar = scroll.prefWidth(-1);
         canvas.setWidth(Math.max(1, getWidth() - bar));
         canvas.setHeight(Math.max(1, getHeight()));
-        double hidden = Math.max(0, model.layout().get().height() + 8 - viewHeight());
+        double hidden = Math.max(0, model.layout().get().height() - viewHeight());
         scroll.setMax(hidden);
-        scroll.setVisibleAmount(hidden <= 0 ? 1 : hidden * viewHeight() / (model.layout().get().height() + 8));
+        scroll.setVisibleAmount(hidden <= 0 ? 1 : hidden * viewHeight() / model.layout().get().height());
         scroll.setVisible(hidden > 0);
         scroll.setUnitIncrement(30);
         scroll.setBlockIncrement(Math.max(30, viewHeight() - 40));
@@ -244,7 +250,7 @@ final class TimelinePane extends Region {
     /** Draws immediately. The benchmark measures this method. */
     void draw() {
         GraphicsContext gc = canvas.getGraphicsContext2D();
-        draw(canvas, pen, textScale, scroll.getValue());
+        draw(canvas, pen, textScale, picture());
         if (isFocused() && getScene().getRoot().getPseudoClassStates().contains(MainWindow.KEYS)) {
             // As in window.css for the other panes: it has to be visible from a metre away.
             gc.setStroke(Color.web(palette == Palette.DARK ? "#1f6feb" : "#0969da"));
@@ -253,8 +259,7 @@ final class TimelinePane extends Region {
         }
     }
 
-    /** @param scrolled pixels of the lanes that are above the upper edge */
-    private void draw(Canvas on, CanvasPen pen, double scale, double scrolled) {
+    private void draw(Canvas on, CanvasPen pen, double scale, Picture picture) {
         GraphicsContext gc = on.getGraphicsContext2D();
         gc.save();
         gc.setFill(Color.web(palette.background()));
@@ -262,27 +267,26 @@ final class TimelinePane extends Region {
         gc.scale(scale, scale);
         double width = on.getWidth() / scale;
         double height = on.getHeight() / scale;
-        Picture picture = picture();
         pen.begin();
         gc.save();
         gc.beginPath();
         gc.rect(0, RULER, width, height - RULER);
         gc.clip();
-        Overlay overlay = new Overlay(gc, pen, model, palette, RULER - scrolled, incidents);
+        Overlay overlay = new Overlay(gc, pen, model, palette, picture.layout(), incidents);
+        double lanesEnd = RULER + picture.layout().height();
         currentLine().filter(line -> isFocused()).ifPresent(line -> overlay.currentRow(line, width));
-        overlay.incidents(Math.min(height, RULER - scrolled + picture.layout().height()));
-        picture.rows(pen, RULER - scrolled, RULER, height);
+        overlay.incidents(lanesEnd);
+        picture.rows(pen, RULER, RULER, height);
         overlay.openers();
         overlay.selection(picture);
         gc.restore();
         picture.ruler(pen, RULER);
         overlay.incidentCaps();
         overlay.notes();
-        double lanesEnd = Math.min(height, RULER - scrolled + picture.layout().height());
         overlay.cursor(model.pin().get(), model.x(model.pin().get()), "pin", palette.stroke(Look.PENDING), true, lanesEnd);
         String clock = model.viewport().get().axis() == Axis.TIME ? Digits.clock(model) : "";
         overlay.cursor(model.cursor().get(), model.viewport().get().x(model.cursorPlace()), clock.isEmpty()
-            ? "offset " + Digits.grouped(model.cursor().get() - 1) : clock,
+            ? Digits.grouped(model.cursor().get()) : clock,
             palette.text(), false, lanesEnd);
         if (ranging) {
             overlay.range(rangeFrom, rangeTo, height);
@@ -300,7 +304,7 @@ final class TimelinePane extends Region {
         }
         Item item = hit.get().item();
         long time = model.whole().hasTimes() && item.isPlaced() ? (long) hit.get().lane().from(item, Axis.TIME) : -1;
-        card.show(item, hit.get().row(), time, x * textScale, y * textScale);
+        card.show(hit.get(), time, x * textScale, y * textScale);
     }
 
     void hideCard() {
@@ -317,7 +321,7 @@ final class TimelinePane extends Region {
         double height = RULER + model.layout().get().height() + 8;
         double scale = Math.min(2, LARGEST / height);
         Canvas whole = new Canvas(canvas.getWidth() / textScale * scale, height * scale);
-        draw(whole, new CanvasPen(whole.getGraphicsContext2D(), palette), scale, 0);
+        draw(whole, new CanvasPen(whole.getGraphicsContext2D(), palette), scale, wholePicture());
         return whole.snapshot(null, null);
     }
 }

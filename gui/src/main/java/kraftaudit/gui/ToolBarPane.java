@@ -39,7 +39,7 @@ final class ToolBarPane extends ToolBar {
     private final Button back = button(Action.BACK, Feather.ARROW_LEFT);
     private final Button forward = button(Action.FORWARD, Feather.ARROW_RIGHT);
     private final Button fit = button(Action.EVERYTHING, Feather.MAXIMIZE);
-    private final ToggleButton byOffset = new ToggleButton("Offset");
+    private final ToggleButton byOffset = new ToggleButton("High watermark");
     private final ToggleButton byTime = new ToggleButton("Time");
     private final ToggleGroup axis = new ToggleGroup();
     private final MenuButton filter = Icons.button(new MenuButton("Filter"), Feather.FILTER,
@@ -66,7 +66,7 @@ final class ToolBarPane extends ToolBar {
         recent(window.remembered() == null ? List.of() : window.remembered().recent());
         byOffset.setId("by-offset");
         byTime.setId("by-time");
-        byOffset.setAccessibleText("Axis by log offset (T)");
+        byOffset.setAccessibleText("Axis by high watermark (T)");
         byTime.setAccessibleText("Axis by time (T)");
         byOffset.setToggleGroup(axis);
         byTime.setToggleGroup(axis);
@@ -218,7 +218,7 @@ final class ToolBarPane extends ToolBar {
         LaneOrder order = new LaneOrder(model);
         lanes.getItems().clear();
         Group group = null;
-        for (Row row : model.rows()) {
+        for (Row row : model.rows().stream().filter(any -> !model.isAnswer(any)).toList()) {
             if (row.group() != group) {
                 lanes.getItems().add(heading(row.group().title()));
             }

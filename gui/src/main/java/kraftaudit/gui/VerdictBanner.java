@@ -2,6 +2,7 @@ package kraftaudit.gui;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.Hyperlink;
@@ -14,14 +15,13 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answer;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
-import kraftaudit.audit.answers.CommittedVoters;
-import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.PartitionLeaders;
-import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.diagnosis.Sources;
+import kraftaudit.audit.quorum.ClusterIdWords;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.words.CoverageWords;
 
 /**
@@ -31,14 +31,19 @@ import kraftaudit.audit.words.CoverageWords;
 final class VerdictBanner extends VBox {
     /**
      * @param cluster the one that the window shows
+     * @param table   its central table, if that could be read
      * @param differ  whether it matters which copy one takes
      */
-    VerdictBanner(Answers answers, ClusterAnswers cluster, boolean differ) {
+    VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
         Label headline = headline(answers.triage().urgency().map(urgency -> urgency.label() + "  ").orElse("") + answers.lead());
         FlowPane facts = new FlowPane(28, 2);
-        cluster.all().stream().filter(answer -> matters(answer, answers) || differ && answer instanceof RecoverFrom)
+        facts.getChildren().addAll(facts(cluster.committedVoters()));
+        table.ifPresent(known -> facts.getChildren()
+            .add(fact("Cluster id check", ClusterIdWords.isNotApplicable(known) ? "not applicable" : ClusterIdWords.result(known),
+            ClusterIdWords.summary(known))));
+        cluster.all().stream().filter(answer -> matters(answer) || differ && answer instanceof RecoverFrom)
             .forEach(answer -> facts.getChildren().addAll(facts(answer)));
         Overview overview = cluster.overview();
         Overview.period(overview.coverage()).ifPresent(period -> facts.getChildren().add(
@@ -77,17 +82,9 @@ final class VerdictBanner extends VBox {
     }
 
     /** Whether somebody has to know it who has read the headline. The text report has all answers. */
-    private static boolean matters(Answer answer, Answers answers) {
-        if (answer instanceof LastChange last) {
-            return last.change().filter(change -> !answers.told().contains(change)).isPresent();
-        } else if (answer instanceof PartitionLeaders leaders) {
-            return leaders.state() == PartitionLeaders.State.UNKNOWN;
-        } else if (answer instanceof Readiness readiness) {
-            return readiness.state() == Readiness.State.BROKEN;
-        } else if (answer instanceof Undecided undecided) {
-            return !undecided.things().isEmpty();
-        }
-        return answer instanceof CommittedVoters;
+    private static boolean matters(Answer answer) {
+        return answer instanceof Undecided undecided && !undecided.things().isEmpty()
+            || answer instanceof PartitionLeaders leaders && leaders.state() == PartitionLeaders.State.UNKNOWN;
     }
 
     private static List<HBox> facts(Answer answer) {

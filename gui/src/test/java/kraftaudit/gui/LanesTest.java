@@ -15,7 +15,6 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
-import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Layout;
@@ -46,8 +45,9 @@ class LanesTest extends LostVoterChange {
             Layout.Line line = model().layout().get().lines().get(lines().indexOf(title));
             TimelinePane pane = opened.view().timeline();
             pane.currentRow(lines().indexOf(title));
-            return pane.localToScreen(line.left() + 40,
-                pane.rulerHeight() + line.y() + line.height() / 2 - pane.layoutY(pane.rulerHeight()));
+            Layout.Line drawn = pane.picture().layout().lines().stream()
+                .filter(shown -> shown.group() == line.group() && shown.row().equals(line.row())).findFirst().orElseThrow();
+            return pane.localToScreen(drawn.left() + 40, pane.rulerHeight() + drawn.y() + drawn.height() / 2);
         });
     }
 
@@ -62,7 +62,7 @@ class LanesTest extends LostVoterChange {
         opened.settle();
         assertFalse(lines().contains("node2"));
         assertFalse(lines().contains("voter 1"), "the set of voters says the same");
-        robot.clickOn(name("voters"));
+        robot.clickOn(name("committed voters"));
         opened.settle();
         assertTrue(lines().contains("voter 1") && lines().contains("voter 4"), lines().toString());
     }
@@ -91,7 +91,7 @@ class LanesTest extends LostVoterChange {
         opened.settle();
         robot.clickOn("Keep the lane at the top (K)");
         opened.settle();
-        assertEquals("voter 2", lines().get(0));
+        assertEquals("voter 2", lines().get(3), "right below the three answers");
         robot.rightClickOn(name("voter 2"));
         opened.settle();
         robot.clickOn("Show all lanes in their usual order (L)");
@@ -124,8 +124,8 @@ class LanesTest extends LostVoterChange {
         assertEquals("node2", opened.get(() -> model().layout().get().lines().get(copies - 1).row().orElseThrow().name()));
         robot.push(KeyCode.K);
         opened.settle();
-        assertEquals("node2", opened.get(() -> model().layout().get().lines().get(0).row().orElseThrow().name()));
-        opened.run(() -> pane.currentRow(0));
+        assertEquals("node2", opened.get(() -> model().layout().get().lines().get(3).row().orElseThrow().name()));
+        opened.run(() -> pane.currentRow(3));
         robot.push(KeyCode.H);
         opened.settle();
         assertTrue(opened.get(() -> model().choice().get().hidden().contains("COPIES/node2")));
@@ -216,7 +216,7 @@ class LanesTest extends LostVoterChange {
 
     @Test
     void aDoubleClickInTheListShowsAChangeLarge(FxRobot robot) {
-        robot.doubleClickOn(opened.get(() -> Answers.of(opened.view().report()).triage().diagnoses().get(0).summary()));
+        robot.doubleClickOn("See the headline above");
         opened.settle();
         Viewport view = model().viewport().get();
         assertTrue(view.from() > 50 && view.from() < 54 && view.to() > 58 && view.to() < 62, "offsets 54 to 57: " + view);

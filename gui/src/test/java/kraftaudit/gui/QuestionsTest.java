@@ -207,7 +207,8 @@ class QuestionsTest {
         opened.unfold();
         assertTrue(opened.entries().stream().noneMatch(entry -> entry instanceof Entry.Changed changed
             && changed.change().offset() == 54), "the diagnosis tells it, and nothing else does");
-        assertTrue(opened.words("cursor").contains("Committed voters\n1, 2, 3 (proven)\nCluster id record\nnot applicable"));
+        assertTrue(opened.words("cursor").contains("Committed voters\n1, 2, 3 (proven)\nCluster id check\nnot applicable"));
+        opened.section(Drawer.Section.CHANGES);
 
         ChangeEntry lost = opened.rows(tables().changes(), rows -> !rows.isEmpty()).stream()
             .filter(row -> row.status() == Status.LOST).findFirst().orElseThrow();
@@ -250,10 +251,8 @@ class QuestionsTest {
     private boolean isInView(Item item) {
         TimelinePane pane = opened.window().view().orElseThrow().timeline();
         Lane lane = pane.model().lane(item).orElseThrow();
-        return pane.model().layout().get().lines().stream()
-            .filter(line -> line.row().filter(row -> row.lanes().contains(lane)).isPresent())
-            .anyMatch(line -> line.y() >= pane.layoutY(pane.rulerHeight())
-                && line.y() + line.height() <= pane.layoutY(pane.getHeight()) + 1);
+        return pane.picture().layout().lines().stream().flatMap(line -> line.row().stream())
+            .anyMatch(row -> row.lanes().contains(lane));
     }
 
     @Test

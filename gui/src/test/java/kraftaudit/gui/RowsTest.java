@@ -61,11 +61,8 @@ class RowsTest {
     }
 
     @Test
-    void votersThatOnlyTheirOwnRowsTellApartAreOpen() throws Exception {
-        assertEquals(List.of("voters", "voters"), rows(model(Samples.folder("lost-voter-change")), Group.VOTERS));
-        // Controller 2 lost its disk and came back with another directory.
-        List<String> rows = rows(model(Samples.folder("recovered")), Group.VOTERS);
-        assertTrue(rows.stream().filter(row -> row.startsWith("voter 2")).count() == 2, rows.toString());
+    void theSetsOfVotersStandForTheSingleVoters() throws Exception {
+        assertEquals(List.of("committed voters", "voters"), rows(model(Samples.folder("lost-voter-change")), Group.VOTERS));
     }
 
     @Test
@@ -78,7 +75,7 @@ class RowsTest {
     @Test
     void whatIsSelectedIsOpened() throws Exception {
         ClusterViewModel model = model(Samples.folder("lost-voter-change"));
-        assertEquals(List.of(), rows(model, Group.LEVELS));
+        assertEquals(List.of("metadata.version", "cluster id"), rows(model, Group.LEVELS));
         for (Lane lane : model.whole().lanes()) {
             lane.items().stream().filter(Item::isPlaced).findFirst().ifPresent(item -> {
                 model.arrangeAsUsual();

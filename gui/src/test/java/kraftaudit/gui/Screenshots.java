@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.application.Platform;
 import javafx.scene.Scene;
+import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -19,8 +20,8 @@ import kraftaudit.audit.timeline.Palette;
  * Draws the window with samples in both themes: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the tests, it needs no display.
  */
 public final class Screenshots {
-    private static final double WIDTH = 1600;
-    private static final double HEIGHT = 900;
+    private static final double WIDTH = 1366;
+    private static final double HEIGHT = 768;
 
     private Screenshots() {
     }
@@ -69,7 +70,7 @@ public final class Screenshots {
             stage.get().setScene(new Scene(window, WIDTH, HEIGHT));
             stage.get().show();
             tab.set(window.open(List.of(sample), Optional.empty(), Optional.empty()));
-            tab.get().view().addListener((of, old, now) -> now.ifPresent(v -> loaded.countDown()));
+            ((BorderPane) tab.get().getContent()).centerProperty().addListener(any -> loaded.countDown());
         });
         if (!loaded.await(60, TimeUnit.SECONDS)) {
             throw new IllegalStateException(sample + " was not loaded");

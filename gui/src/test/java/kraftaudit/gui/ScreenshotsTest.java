@@ -25,16 +25,16 @@ class ScreenshotsTest {
         BufferedImage light = ImageIO.read(folder.resolve("lost-voter-change-light.png").toFile());
         BufferedImage dark = ImageIO.read(folder.resolve("lost-voter-change-dark.png").toFile());
         for (BufferedImage picture : new BufferedImage[] {light, dark}) {
-            assertEquals(1600, picture.getWidth());
-            assertEquals(900, picture.getHeight());
+            assertEquals(1366, picture.getWidth());
+            assertEquals(768, picture.getHeight());
             Set<Integer> colours = new HashSet<>();
-            for (int x = 0; x < 1600; x += 2) {
-                for (int y = 0; y < 900; y += 2) {
+            for (int x = 0; x < 1366; x += 2) {
+                for (int y = 0; y < 768; y += 2) {
                     colours.add(picture.getRGB(x, y));
                 }
             }
             assertTrue(colours.size() > 100, "an empty window has a handful of colours, this one " + colours.size());
         }
-        assertNotEquals(light.getRGB(800, 860), dark.getRGB(800, 860));
+        assertNotEquals(light.getRGB(800, 100), dark.getRGB(800, 100));
     }
 }

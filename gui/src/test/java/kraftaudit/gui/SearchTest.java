@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.OptionalLong;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Timeline;
@@ -37,7 +37,8 @@ class SearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"54, 55", "offset 54, 55", "offset=54, 55", "o54, 55", "h=55, 55", "hw 55, 55", "node1:offset=54, 55", "0, 1"})
+    @CsvSource({"54, 54", "high watermark 54, 54", "offset 54, 55", "offset=54, 55", "o54, 55", "h=55, 55", "hw 55, 55",
+        "node1:offset=54, 55", "0, 0"})
     void places(String typed, long highWatermark) {
         assertEquals(OptionalLong.of(highWatermark), first(typed).highWatermark());
     }

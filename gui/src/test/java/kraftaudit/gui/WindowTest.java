@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
@@ -47,12 +48,12 @@ class WindowTest extends LostVoterChange {
             .lead() + "\n"),
             opened.words("verdict"));
         assertTrue(findings.contains("3 diagnoses, the most urgent first\n"), findings);
-        assertTrue(findings.contains("The voter change at offset 54 (adds 4) was lost"), findings);
+        assertTrue(opened.words("verdict").contains("The voter change at offset 54 (adds 4) was lost"));
         opened.shows("summary", "What to do\nThis one plan covers all 3 diagnoses.\n1.\nRepeat the voter change (adds 4)");
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);
         assertTrue(state.contains("Appended on node1, node4\n1, 2, 3, 4\nlost, offset 54"), state);
-        assertTrue(opened.words("drawer").startsWith("At 20:06:59Z, offset 54, lost\n"), opened.words("drawer"));
+        assertTrue(opened.words("drawer").startsWith("High watermark 55, 20:06:59Z, lost\n"), opened.words("drawer"));
         assertEquals(55, model().cursor().get(), "the cursor stands right behind the lost record");
         assertEquals(Optional.of(Status.LOST), model().selected().get().orElseThrow().status());
         String moment = moment();
@@ -68,7 +69,7 @@ class WindowTest extends LostVoterChange {
             .map(r -> r.title()).toList());
         assertTrue(rows.containsAll(List.of("findings", "epochs", "proven high watermark", "voters", "voter 1", "voter 2",
             "voter 3", "voter 4",
-            "node1", "node2", "node3", "node4", "kraft.version", "metadata.version", "cluster id")), rows.toString());
+            "node1", "node2", "node3", "node4", "kraft.version", "metadata.version", "cluster id check")), rows.toString());
     }
 
     @Test
@@ -133,9 +134,11 @@ class WindowTest extends LostVoterChange {
     void theWheelOverTheNamesScrollsTheLanes() {
         TimelinePane pane = opened.view().timeline();
         opened.run(() -> model().choice().set(new Layout.Choice(List.of(), List.of(), Set.of(), Set.of())));
-        double before = opened.get(() -> pane.layoutY(pane.rulerHeight()));
+        List<Layout.Line> before = opened.get(() -> pane.picture().layout().lines());
         wheel(50, 200, -80);
-        assertTrue(opened.get(() -> pane.layoutY(pane.rulerHeight())) > before);
+        List<Layout.Line> after = opened.get(() -> pane.picture().layout().lines());
+        assertEquals(before.subList(0, 3), after.subList(0, 3), "the answers stay on top");
+        assertNotEquals(before.get(3).row(), after.get(3).row());
         assertEquals(0, model().viewport().get().from(), "and does not zoom");
     }
 
@@ -279,10 +282,10 @@ class WindowTest extends LostVoterChange {
             + ", window focused " + opened.stage().isFocused());
         robot.write("43");
         opened.until(() -> !field.results().getItems().isEmpty()
-            && field.results().getItems().get(0).text().equals("go to offset 43"),
+            && field.results().getItems().get(0).text().equals("go to high watermark 43"),
             () -> field.getText() + " found " + field.results().getItems().stream().limit(3).toList());
         robot.push(KeyCode.ENTER);
-        opened.until(() -> model().cursor().get() == 44);
+        opened.until(() -> model().cursor().get() == 43);
     }
 
     @Test
@@ -358,7 +361,7 @@ class WindowTest extends LostVoterChange {
         robot.moveTo(screen(55, "voter 4 Fv7PRm52uQx2lJyIZdTz6A"));
         opened.settle();
         String card = opened.words("card");
-        assertTrue(card.startsWith("lost, only on node1 and node4\n") && card.contains("offset 54 to 57"), card);
+        assertTrue(card.startsWith("lost, only on node1 and node4\n") && card.contains("high watermarks 55 to 58"), card);
         assertTrue(card.contains("The record was written by a leader that was then replaced"), "as explain LOST says: " + card);
         Optional<Picture.Hit> hit = opened.get(() -> {
             Point2D local = opened.view().timeline().screenToLocal(screen(55, "voter 4 Fv7PRm52uQx2lJyIZdTz6A"));

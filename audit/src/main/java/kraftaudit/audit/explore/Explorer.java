@@ -2,7 +2,6 @@ package kraftaudit.audit.explore;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -55,13 +54,16 @@ public final class Explorer {
     private final Map<Incident, Set<String>> reached = new IdentityHashMap<>();
     private final Map<String, Outlook> folders = new HashMap<>();
     private final List<LogEntry> logs;
+    private final Set<Integer> brokers;
     private final Timeline timeline;
     private final Directory directory;
-    private final List<QuorumRow> quorum;
+    private final Optional<QuorumTable> table;
+    private final List<Emergencies.Mark> emergencies;
 
     public Explorer(CaptureInput capture, AuditReport whole, ClusterReport report, Triage triage) {
         this.capture = capture;
         this.report = report;
+        brokers = analysis().health().brokers().stream().map(Health.BrokerPhase::broker).collect(Collectors.toSet());
         for (Incident incident : analysis().incidents()) {
             incident.episodes().forEach(episode -> incidents.putIfAbsent(episode, incident));
             reached.put(incident, incident.episodes().stream().flatMap(episode -> episode.partition().stream()).map(Entity::name)
@@ -72,20 +74,23 @@ public final class Explorer {
             analysis().replicas().outlooks().forEach(outlook -> folders.putIfAbsent(outlook.name(), outlook));
         }
         Timeline plain = ClusterLanes.of(capture, report);
-        logs = report.textLogs().nodes().stream().flatMap(node -> LogRow.of(node).stream()
-            .map(row -> LogEntry.of(node, row, plain))).sorted(Comparator.comparing(entry -> entry.row().first())).toList();
+        logs = LogEntry.all(report.textLogs()).stream().map(entry -> LogEntry.of(entry.node(), entry.row(), plain)).toList();
         Map<Branch, List<Change>> aside = changesAside();
-        timeline = WindowLanes.with(plain, report.cluster(), marks(), aside);
+        table = table(report);
+        emergencies = Emergencies.of(report, diagnoses);
+        Map<String, Item> onNodes = new LinkedHashMap<>();
+        emergencies.forEach(mark -> onNodes.put(row(mark.node()), mark.item()));
+        Timeline withLogs = WindowLanes.with(plain, report.cluster(), marks(), aside);
+        timeline = table.map(known -> WindowLanes.withAnswers(withLogs, known, onNodes)).orElse(withLogs);
         directory = new Directory(analysis(), aside.values().stream().flatMap(List::stream).toList(), logs, folders.keySet());
-        quorum = quorumRows(report);
     }
 
-    private static List<QuorumRow> quorumRows(ClusterReport report) {
+    private static Optional<QuorumTable> table(ClusterReport report) {
         try {
-            return QuorumTable.of(report).rows();
+            return Optional.of(QuorumTable.of(report));
         } catch (IOException gone) {
             // The timeline has a lane that says so.
-            return List.of();
+            return Optional.empty();
         }
     }
 
@@ -119,12 +124,15 @@ public final class Explorer {
         return aside;
     }
 
+    private String row(int node) {
+        return (brokers.contains(node) ? "broker " : "node ") + node;
+    }
+
     private Map<String, List<Item>> marks() {
-        Set<Integer> brokers = analysis().health().brokers().stream().map(Health.BrokerPhase::broker).collect(Collectors.toSet());
         Map<String, List<Item>> marks = new TreeMap<>();
         for (LogEntry entry : logs) {
             OptionalInt id = entry.node().nodeId();
-            String row = id.isPresent() && brokers.contains(id.getAsInt()) ? "broker " + id.getAsInt() : entry.nodeName();
+            String row = id.isPresent() ? row(id.getAsInt()) : entry.nodeName();
             entry.mark().ifPresent(mark -> marks.computeIfAbsent(row, any -> new ArrayList<>()).add(mark));
         }
         return marks;
@@ -163,7 +171,17 @@ public final class Explorer {
 
     /** The row of the case report's central table for a high watermark. */
     public Optional<QuorumRow> quorumAt(long highWatermark) {
-        return quorum.stream().filter(row -> row.holds(highWatermark)).findFirst();
+        return table.stream().flatMap(known -> known.rows().stream()).filter(row -> row.holds(highWatermark)).findFirst();
+    }
+
+    /** The central table; empty if a file could no longer be read. */
+    public Optional<QuorumTable> table() {
+        return table;
+    }
+
+    /** The marks that a diagnosis has on its nodes. */
+    public List<Item> marksOnNodes(Diagnosis diagnosis) {
+        return emergencies.stream().filter(mark -> mark.diagnosis() == diagnosis).map(Emergencies.Mark::item).toList();
     }
 
     public Optional<Incident> incidentOf(Episode episode) {

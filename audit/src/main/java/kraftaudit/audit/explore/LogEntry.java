@@ -1,5 +1,7 @@
 package kraftaudit.audit.explore;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Locator;
@@ -10,6 +12,7 @@ import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
 
 /**
  * A row of {@code logs} with its node.
@@ -17,6 +20,13 @@ import kraftaudit.replay.cluster.NodeLog;
  * @param mark on the timeline. Only starts, stops and errors have one, and only if their zone is known
  */
 public record LogEntry(NodeLog node, LogRow row, Optional<Item> mark) {
+    /** Every row in the order of time, without marks. */
+    public static List<LogEntry> all(TextLogs logs) {
+        return logs.nodes().stream().flatMap(node -> LogRow.of(node).stream()
+            .map(row -> new LogEntry(node, row, Optional.empty())))
+            .sorted(Comparator.comparing(entry -> entry.row().first())).toList();
+    }
+
     static LogEntry of(NodeLog node, LogRow row, Timeline timeline) {
         OptionalLong time = row.first().utc();
         if (time.isEmpty() || timeline.clock().isEmpty()) {

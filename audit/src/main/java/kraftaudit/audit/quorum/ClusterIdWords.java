@@ -23,15 +23,29 @@ public final class ClusterIdWords {
             || table.cluster().cluster().clusterIds().size() > 1;
     }
 
-    /** Such as {@code passes at high watermarks 26 to 122}. */
+    /** Whether the check applies at none of the high watermarks that were examined. */
+    public static boolean isNotApplicable(QuorumTable table) {
+        List<Result> results = table.rows().stream().filter(row -> row.facts().isPresent()).map(QuorumRow::clusterIdResult)
+            .distinct().toList();
+        return !fails(table) && results.equals(List.of(Result.NOT_APPLICABLE));
+    }
+
+    /** The result, and why the check fails or is undecided. */
     public static String summary(QuorumTable table) {
+        return result(table) + reason(table).map(why -> ", because " + why).orElse("");
+    }
+
+    /** Such as {@code passes at high watermarks 26 to 122}. */
+    public static String result(QuorumTable table) {
         if (fails(table)) {
-            return failure(table);
+            boolean inRows = !spans(table, Result.FAIL).isEmpty();
+            boolean provisional = table.cluster().analysis().profile().tentative() && (inRows || !brokenRules(table).isEmpty());
+            return "FAILS" + (inRows ? " at " + where(table, Result.FAIL) : "") + (provisional ? " (provisional)" : "");
         }
         List<QuorumRow> examined = table.rows().stream().filter(row -> row.facts().isPresent()).toList();
-        List<QuorumRow> decided = examined.stream().filter(row -> row.clusterIdResult() != Result.UNDECIDED).toList();
+        List<QuorumRow> decided = decided(table);
         if (decided.isEmpty()) {
-            return "undecided, because the copies do not show the metadata.version or the record";
+            return "undecided";
         }
         String undecided = decided.size() == examined.size() ? "" : ", and undecided at " + where(table, Result.UNDECIDED);
         if (!spans(table, Result.PASS).isEmpty()) {
@@ -42,18 +56,19 @@ public final class ClusterIdWords {
             : "at metadata.version " + QuorumWords.level(last)) + undecided;
     }
 
-    private static String failure(QuorumTable table) {
-        String provisional = table.cluster().analysis().profile().tentative() ? " (provisional)" : "";
-        Optional<QuorumRow> first = table.rows().stream().filter(row -> row.clusterIdResult() == Result.FAIL).findFirst();
-        List<String> rules = brokenRules(table);
-        String byRule = (rules.size() == 1 ? "rule " : "rules ") + English.and(rules) + Names.verb(rules.size(), "is", "are")
-            + " broken";
-        if (first.isPresent()) {
-            return "FAILS at " + where(table, Result.FAIL) + provisional + ", because "
-                + QuorumWords.whyCheckDidNotPass(first.get().facts().orElseThrow().check()).orElse(byRule);
+    private static Optional<String> reason(QuorumTable table) {
+        if (!fails(table)) {
+            return decided(table).isEmpty() ? QuorumWords.whyCheckDidNotPass(ClusterIdCheck.UNKNOWN) : Optional.empty();
         }
-        return rules.isEmpty() ? "FAILS, because the nodes have different cluster ids in meta.properties"
-            : "FAILS outside the rows of the table" + provisional + ", because " + byRule;
+        List<String> rules = brokenRules(table);
+        String otherwise = rules.isEmpty() ? "the nodes have different cluster ids in meta.properties"
+            : (rules.size() == 1 ? "rule " : "rules ") + English.and(rules) + Names.verb(rules.size(), "is", "are") + " broken";
+        return Optional.of(table.rows().stream().flatMap(row -> row.facts().stream()).map(QuorumRow.Facts::check)
+            .filter(ClusterIdCheck::fails).findFirst().flatMap(QuorumWords::whyCheckDidNotPass).orElse(otherwise));
+    }
+
+    private static List<QuorumRow> decided(QuorumTable table) {
+        return table.rows().stream().filter(row -> row.clusterIdResult() != Result.UNDECIDED).toList();
     }
 
     private static List<String> brokenRules(QuorumTable table) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import kraftaudit.audit.English;
 
 /**
  * A column to the right of the axis with the trouble that still lasts when the log ends, and with a leader who took over just
@@ -18,7 +19,7 @@ public record Ending(Map<String, List<Last>> byRow) {
     /** No column. */
     public static final Ending NONE = new Ending(Map.of());
     /** Enough for a few words, with the gap on their left. */
-    private static final double WIDTH = 130;
+    private static final double WIDTH = 142;
     private static final double GAP = 8;
     private static final double MARK = 10;
     private static final double BAR = 18;
@@ -40,18 +41,23 @@ public record Ending(Map<String, List<Last>> byRow) {
             last(timeline, lane, end).forEach(item ->
                 byRow.computeIfAbsent(lane.group() + "/" + lane.row(), key -> new ArrayList<>()).add(new Last(lane, item)));
         }
+        // A row has room for one bar, and an emergency says more than the state of its broker.
+        byRow.values().stream().filter(lasts -> lasts.stream().anyMatch(last -> last.item().kind() == Kind.DAMAGE))
+            .forEach(lasts -> lasts.removeIf(last -> last.item().kind() != Kind.DAMAGE));
         return new Ending(byRow);
     }
 
     private static List<Item> last(Timeline timeline, Lane lane, long end) {
         List<Item> items = lane.items();
         return switch (lane.group()) {
-            case FINDINGS -> items.stream().filter(item -> !item.isPlaced())
+            case FINDINGS -> items.stream()
+                .filter(item -> !item.isPlaced() || item.kind() == Kind.DAMAGE && isShort(timeline, lane, item))
                 .sorted(Comparator.comparingInt(Item::weight).reversed()).toList();
             case CLUSTER -> items.subList(Math.max(0, items.size() - 1), items.size()).stream().filter(item -> lasts(item, end))
                 .toList();
             case QUORUM -> items.subList(Math.max(0, items.size() - 1), items.size()).stream()
                 .filter(item -> lane.subject().isMain(Subject.Type.EPOCHS) && isShort(timeline, lane, item)).toList();
+            case LEVELS -> items.stream().filter(item -> lasts(item, end) && isShort(timeline, lane, item)).toList();
             default -> List.of();
         };
     }
@@ -63,7 +69,7 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     private static boolean lasts(Item item, long end) {
         return item.offsetTo() >= end && switch (item.kind()) {
-            case FENCED, STARTING_OR_STOPPING, LEADERLESS, UNDER_MIN_ISR -> true;
+            case FENCED, STARTING_OR_STOPPING, LEADERLESS, UNDER_MIN_ISR, DAMAGE -> true;
             default -> false;
         };
     }
@@ -89,7 +95,7 @@ public record Ending(Map<String, List<Last>> byRow) {
         double baseline = y + height / 2 + 4;
         for (int i = 0; i < lasts.size(); i++) {
             Item item = lasts.get(i).item();
-            Look look = planned.look(item, 0);
+            Look look = lasts.get(i).lane().look(planned, item, 0);
             boolean mark = look.form().isMark();
             if (mark && i >= MARKS) {
                 break;
@@ -101,8 +107,8 @@ public record Ending(Map<String, List<Last>> byRow) {
                     Pen.Align.LEFT);
             }
         }
-        if (row.group() == Group.FINDINGS && !lasts.isEmpty() && !folded) {
-            pen.text(axisEnd + left(lasts, Math.min(MARKS, lasts.size())) + 2, baseline, lasts.size() + " about files",
+        if (!lasts.isEmpty() && lasts.get(0).item().kind().isFinding() && !folded) {
+            pen.text(axisEnd + left(lasts, Math.min(MARKS, lasts.size())) + 2, baseline, English.count(lasts.size(), "finding"),
                 Pen.Type.LABEL, Pen.Align.LEFT);
         }
     }
@@ -114,7 +120,7 @@ public record Ending(Map<String, List<Last>> byRow) {
             return words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
         }
         return item.fact() instanceof Fact.Epoch epoch && epoch.leader().isPresent() ? "leader " + epoch.leader().getAsInt()
-            : item.label();
+            : Widths.fitted(item.label(), Picture.LABEL_SIZE, WIDTH - GAP - 8);
     }
 
     /** The item at a distance from the end of the axis, in pixels. */

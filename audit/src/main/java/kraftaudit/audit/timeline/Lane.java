@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Sorted;
 
 /**
@@ -136,6 +137,23 @@ public final class Lane {
             equal = equal < 0 && at >= 0 ? i : equal;
         }
         return equal;
+    }
+
+    /** Such as {@code offset 54}. Voters and levels are in force at high watermarks, so theirs are named instead. */
+    public String where(Item item) {
+        if (group() != Group.VOTERS && group() != Group.LEVELS) {
+            return range("offset", item.offsetFrom(), item.offsetTo() - 1);
+        }
+        return range("high watermark", item.offsetFrom() == 0 ? 0 : item.offsetFrom() + 1, item.offsetTo());
+    }
+
+    private static String range(String unit, long first, long last) {
+        return last > first ? unit + "s " + Names.number(first) + " to " + Names.number(last) : unit + " " + Names.number(first);
+    }
+
+    /** What is broken in the cluster, and not in the bytes of a copy, has the strongest look. */
+    Look look(Planned planned, Item item, int index) {
+        return item.kind() == Kind.DAMAGE && group() != Group.COPIES ? Look.LEADERLESS : planned.look(item, index);
     }
 
     /** Where an item begins on an axis. */

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param height of all of them together, in pixels
  */
 public record Layout(List<Line> lines, double height) {
-    private static final double HEADING = 28;
+    private static final double HEADING = 22;
     private static final double FOLDED = 10;
     /** Width of the heading of a closed group, and how many of them fit below the names of the rows. */
     private static final double CLOSED = 62;

@@ -79,7 +79,7 @@ public enum Palette {
             case BOOTSTRAP -> light ? "#ffffff" : "#0d1117";
             case DAMAGE -> light ? "#f6c6ae" : "#7a2a05";
             case LEVEL -> light ? "#eef0f3" : "#232a32";
-            case CLUSTER_ID -> light ? "#eef0f3" : "#232a32";
+            case CLUSTER_ID -> light ? "#d6e4f1" : "#23405a";
             case TRANSACTION -> light ? "#eef0f3" : "#232a32";
             case RECORD -> light ? "#a3adb7" : "#6a747e";
             case ONLINE -> light ? "#dde2e8" : "#323b46";
@@ -114,7 +114,7 @@ public enum Palette {
             case SEGMENT, RECORD -> light ? "#a3adb7" : "#6a747e";
             case DAMAGE -> light ? "#8a2500" : "#ffb08a";
             case LEVEL -> light ? "#c3cad2" : "#4a545e";
-            case CLUSTER_ID -> light ? "#c3cad2" : "#4a545e";
+            case CLUSTER_ID -> light ? "#b4cbe0" : "#3f6688";
             case TRANSACTION, ONLINE, SILENCE -> light ? "#c3cad2" : "#4a545e";
             case FENCED, UNDER_MIN_ISR, UNCLEAN_LEADER, IRREGULAR, OTHER_BRANCH -> light ? "#bc4c00" : "#f0883e";
             case LEADERLESS -> light ? "#a4132a" : "#ff6a5e";

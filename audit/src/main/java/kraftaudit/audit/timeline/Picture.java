@@ -38,7 +38,8 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
     public void ruler(Pen pen, double bottom) {
         ZoneId zone = Zone.current();
         String day = (Ticks.day(viewport, zone) + " " + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId())).trim();
-        pen.text(gutter - 10, bottom - 8, viewport.axis() == Axis.OFFSET ? "log offset" : day, Pen.Type.DETAIL, Pen.Align.RIGHT);
+        pen.text(gutter - 10, bottom - 8, viewport.axis() == Axis.OFFSET ? "high watermark" : day, Pen.Type.DETAIL,
+            Pen.Align.RIGHT);
         for (Ticks.Tick tick : ticks()) {
             double x = gutter + viewport.x(tick.place());
             double half = Widths.of(tick.text(), LABEL_SIZE) / 2;
@@ -86,7 +87,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
 
     private void heading(Pen pen, Layout.Line line, double y) {
         pen.open(line.group().title(), y, line.height());
-        pen.text(line.left() + 12, y + 19, (line.folded() ? "▸ " : "▾ ") + line.group().title(),
+        pen.text(line.left() + 12, y + 16, (line.folded() ? "▸ " : "▾ ") + line.group().title(),
             line.folded() ? Pen.Type.DETAIL : Pen.Type.HEADING, Pen.Align.LEFT);
         pen.close();
     }
@@ -215,7 +216,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
         void draw(double grain) {
             Bundles.of(lane, viewport, grain, (from, to, index, number) -> {
                 Item next = lane.order(viewport.axis()).item(index);
-                Look its = planned.look(next, index);
+                Look its = lane.look(planned, next, index);
                 double left = gutter + (its.form().isMark() ? from : Math.max(from, 0));
                 double right = gutter + (its.form().isMark() ? to : Math.min(to, viewport.width()));
                 boolean narrow = to - from < grain && !its.form().isMark();
@@ -255,7 +256,7 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                     }
                     ofEarlierLanes.replaceAll(its -> its.beside(x1, x2));
                     pen.shape(x1, top + bar - high, x2 - x1, high, look, item, count);
-                    boolean trouble = look == Look.FENCED || look == Look.LOST || look == Look.DAMAGE;
+                    boolean trouble = look == Look.FENCED || look == Look.LOST || item.kind() == Kind.DAMAGE;
                     if (trouble && x2 - x1 < CountChart.LEAST_TROUBLE) {
                         slivers.add(new Sliver(x1, top, bar, look, item, count));
                     }

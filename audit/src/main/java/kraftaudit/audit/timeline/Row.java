@@ -29,6 +29,9 @@ public record Row(Group group, String name, String detail, List<Lane> lanes) {
 
     /** The name without the part that the detail repeats. */
     public String title() {
+        if (lanes.stream().anyMatch(lane -> lane.subject().isMain(Subject.Type.VOTER_SETS))) {
+            return "committed voters";
+        }
         int end = name.length() - detail.length();
         boolean said = !detail.isEmpty() && end > 1 && name.endsWith(detail);
         return said ? name.substring(0, end).replaceFirst("[, ]+$", "") : name;

@@ -43,7 +43,12 @@ final class Ticks {
         long first = (long) Math.ceil((viewport.from() + ahead) / step) * step - ahead;
         List<Tick> ticks = new ArrayList<>();
         for (long at = first; at <= viewport.to() && ticks.size() < 1000; at += step) {
-            ticks.add(new Tick(at, viewport.axis() == Axis.OFFSET ? Long.toString(at) : time(at, step, oneDay, zone)));
+            if (viewport.axis() == Axis.TIME) {
+                ticks.add(new Tick(at, time(at, step, oneDay, zone)));
+            } else if (at == 0 || at - 0.5 >= viewport.from()) {
+                // A high watermark stands over the last record below it, so that it is inside what is in force there.
+                ticks.add(new Tick(Math.max(0, at - 0.5), Long.toString(at)));
+            }
         }
         return ticks;
     }

@@ -106,7 +106,7 @@ public final class TimelineSvg {
         Viewport viewport = picture.viewport();
         return viewport.axis() == Axis.OFFSET
             ? "log offsets " + (long) Math.floor(viewport.from()) + " to " + (long) (Math.ceil(viewport.to()) - 1)
-                + "; at high watermark h, the items at offset h - 1 are in force"
+                + "; high watermark h stands over the record at offset h - 1"
             : Ticks.text(Axis.TIME, viewport.from()) + " to " + Ticks.text(Axis.TIME, viewport.to())
             + ", by the clocks of the writing leaders";
     }

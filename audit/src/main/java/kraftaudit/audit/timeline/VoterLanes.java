@@ -43,8 +43,7 @@ final class VoterLanes {
             String name = of.isEmpty() ? "voters" : "voters, " + of;
             List<Item> sets = voters.sets(branch);
             if (!sets.isEmpty()) {
-                lanes.add(new Lane(Subject.of(Subject.Type.VOTER_SETS, branch), name, name, of.isEmpty() ? "the whole set" : of,
-                    "", clocks.of(branch), sets));
+                lanes.add(new Lane(Subject.of(Subject.Type.VOTER_SETS, branch), name, name, of, "", clocks.of(branch), sets));
             }
             if (branch.isMain()) {
                 voters.ofMain(branch);

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -22,7 +23,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
-/** The lanes that only the window has: text logs, the changes of other branches, and the history of a part of the cluster. */
+/** The lanes that only the window has: the answers, text logs, other branches, and the history of a part of the cluster. */
 public final class WindowLanes {
     private WindowLanes() {
     }
@@ -36,16 +37,40 @@ public final class WindowLanes {
     public static Timeline with(Timeline timeline, CaptureHistory cluster, Map<String, List<Item>> logs,
                                 Map<Branch, List<Change>> aside) {
         List<Lane> lanes = new ArrayList<>(timeline.lanes());
-        logs.forEach((row, marks) -> {
-            int ofRow = lanes.stream().map(Lane::row).toList().lastIndexOf(row);
-            lanes.add(ofRow < 0 ? lanes.size() : ofRow + 1,
-                new Lane(Subject.of(Subject.Type.TEXT_LOG), row, "text log of " + row, "", "", timeline.clock(), marks));
-        });
+        logs.forEach((row, marks) -> addToRow(lanes,
+            new Lane(Subject.of(Subject.Type.TEXT_LOG), row, "text log of " + row, "", "", timeline.clock(), marks)));
         if (!aside.isEmpty()) {
             Clocks clocks = new Clocks(cluster);
             aside.forEach((branch, changes) -> lanes.add(changes(cluster, branch, clocks.of(branch), changes)));
         }
         return Timeline.of(timeline.clusterId(), ordered(lanes), timeline.clock(), timeline.curve());
+    }
+
+    /**
+     * Takes the lanes of metadata.version and of the cluster id from the central table, and adds what is wrong at the end.
+     *
+     * @param emergencies a mark for each node in trouble, by the name of its row
+     */
+    @SuppressWarnings("exports")
+    public static Timeline withAnswers(Timeline timeline, QuorumTable table, Map<String, Item> emergencies) {
+        AnswerLanes answers = new AnswerLanes(timeline, table);
+        List<Lane> lanes = new ArrayList<>(answers.splits());
+        for (Lane lane : timeline.lanes()) {
+            if (lane.subject().isMain(Subject.Type.METADATA_VERSION)) {
+                lanes.add(answers.metadataVersion());
+            } else {
+                lanes.add(lane.subject().isMain(Subject.Type.CLUSTER_ID) ? answers.clusterIdCheck() : lane);
+            }
+        }
+        emergencies.forEach((row, mark) -> addToRow(lanes,
+            new Lane(Subject.of(Subject.Type.CLUSTER), row, "emergency of " + row, "", "", timeline.clock(), List.of(mark))));
+        return new Timeline(timeline.clusterId(), ordered(lanes), timeline.offsetFrom(), timeline.offsetTo(), timeline.timeFrom(),
+            timeline.timeTo(), timeline.clock(), timeline.curve());
+    }
+
+    private static void addToRow(List<Lane> lanes, Lane lane) {
+        int ofRow = lanes.stream().map(Lane::row).toList().lastIndexOf(lane.row());
+        lanes.add(ofRow < 0 ? lanes.size() : ofRow + 1, lane);
     }
 
     private static List<Lane> ordered(List<Lane> lanes) {

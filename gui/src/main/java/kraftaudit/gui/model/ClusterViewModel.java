@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -45,6 +46,8 @@ public final class ClusterViewModel {
     private final Timeline whole;
     /** What the filter is applied to: all of the timeline, or the history of a part of the cluster. */
     private Timeline base;
+    private Function<Item, OptionalLong> cursorOf =
+        item -> item.isPlaced() ? OptionalLong.of(item.offsetFrom() + 1) : OptionalLong.empty();
     private final Rows rows;
     private final Planned planned;
     private final ReadOnlyObjectWrapper<Timeline> timeline;
@@ -126,6 +129,16 @@ public final class ClusterViewModel {
         return rows.opens(row);
     }
 
+    /** Whether a row is one of those that are always on top: the voters, the metadata.version and the cluster id check. */
+    public boolean isAnswer(Row row) {
+        return rows.isAnswer(row);
+    }
+
+    /** Sets the high watermark to which {@link #show} moves the cursor for an item; empty leaves the cursor where it is. */
+    public void placeCursorBy(Function<Item, OptionalLong> where) {
+        cursorOf = where;
+    }
+
     /** Shows all rows in their usual order. */
     public void arrangeAsUsual() {
         choice.set(rows.usual());
@@ -203,13 +216,15 @@ public final class ClusterViewModel {
     /** Selects an item, scrolls to it and puts the cursor right after its first record. Its row is opened. */
     public void show(Item item) {
         lane(item).ifPresent(lane -> choice.set(rows.showing(lane, choice.get())));
+        OptionalLong wanted = cursorOf.apply(item);
+        long h = wanted.isPresent() ? clamped(wanted.getAsLong()) : cursor.get();
         if (!item.isPlaced()) {
-            jump(viewport.get(), cursor.get(), Optional.of(item));
+            jump(wanted.isPresent() ? viewport.get().showing(place(h), limits()) : viewport.get(), h, Optional.of(item));
             return;
         }
         double place = lane(item).map(lane -> lane.from(item, viewport.get().axis()))
             .orElse(whole.place(viewport.get().axis(), item.offsetFrom()));
-        jump(viewport.get().showing(place, limits()), clamped(item.offsetFrom() + 1), Optional.of(item));
+        jump(viewport.get().showing(place, limits()), h, Optional.of(item));
     }
 
     /** Moves the cursor to a high watermark and scrolls to it. */
@@ -249,7 +264,7 @@ public final class ClusterViewModel {
 
     private long highWatermarkAt(double x, Clock clock) {
         Viewport now = viewport.get();
-        return clamped(now.axis() == Axis.OFFSET ? Math.round(now.place(x))
+        return clamped(now.axis() == Axis.OFFSET ? (long) Math.ceil(now.place(x))
             : (long) Math.floor(clock.offsetAt(now.place(x))) + 1);
     }
 
@@ -258,15 +273,15 @@ public final class ClusterViewModel {
         return viewport.get().x(place(highWatermark));
     }
 
-    /** The place of a high watermark on the current axis. On the axis of time it is the place of the last record below it. */
+    /** The place of a high watermark on the current axis: that of the last record below it. */
     private double place(long highWatermark) {
         Axis axis = viewport.get().axis();
-        return whole.place(axis, axis == Axis.OFFSET ? highWatermark : highWatermark - 1);
+        return whole.place(axis, axis == Axis.OFFSET ? Math.max(0, highWatermark - 0.5) : highWatermark - 1);
     }
 
     /** The place of the cursor on the current axis. On the axis of time it uses the branch of the selected item. */
     public double cursorPlace() {
-        return viewport.get().axis() == Axis.OFFSET ? cursor.get() : timeAtCursor();
+        return viewport.get().axis() == Axis.OFFSET ? place(cursor.get()) : timeAtCursor();
     }
 
     private double timeAtCursor() {

@@ -8,14 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.timeline.BrokerLanes;
-import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
@@ -35,6 +34,9 @@ import kraftaudit.replay.Status;
 final class Rows {
     /** Rules about the files of a single copy. */
     private static final Set<Family> OWN = EnumSet.of(Family.F, Family.C, Family.I);
+    /** The rows that are always on top and open, in their order. */
+    private static final List<Subject.Type> ANSWERS = List.of(Subject.Type.VOTER_SETS, Subject.Type.METADATA_VERSION,
+        Subject.Type.CLUSTER_ID);
     /** Names with more letters than this do not fit beside the timeline. */
     private static final int LONGEST = 24;
 
@@ -47,6 +49,7 @@ final class Rows {
     }
 
     private final List<Summary> summaries;
+    private final List<String> answers;
     /** Key of the row with the curve of proofs, which is for those who know it. */
     private final String curve;
     private final Set<String> folded = new HashSet<>(Layout.Choice.DEFAULT.folded());
@@ -62,32 +65,30 @@ final class Rows {
             List.of(others.lane())),
             others.parts().stream().map(lane -> Group.CLUSTER + "/" + lane.row()).toList())));
         summaries.forEach(summary -> folded.add(summary.row().key()));
-        if (rows.stream().filter(Rows::isOfSets).flatMap(row -> row.lanes().stream())
-            .flatMap(lane -> lane.items().stream())
-            .filter(item -> !item.fact().fromZeroCheckpoint()).count() <= 1 && sets(rows) == 1
-            && voters.map(set -> set.parts().size()).orElse(0) == rows.stream().filter(row -> row.voter().isPresent()).count()) {
-            // The verdict names voters that never changed.
-            folded.add(Group.VOTERS.name());
-        }
+        summaries.stream().filter(summary -> rows.stream()
+            .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
+            .forEach(summary -> folded.remove(summary.row().key()));
+        answers = ANSWERS.stream().flatMap(type -> rows.stream()
+            .filter(row -> row.lanes().get(0).subject().isMain(type)).limit(1)).map(Row::key).toList();
     }
 
-    /** How many different sets of voters there were. */
-    private static long sets(List<Row> rows) {
-        return rows.stream().filter(Rows::isOfSets).flatMap(row -> row.lanes().stream()).flatMap(lane -> lane.items().stream())
-            .map(item -> item.fact() instanceof Fact.Voters set ? set.ids() : List.of()).distinct().count();
+    private static boolean hasEmergency(Row row) {
+        return row.group() == Group.CLUSTER && row.lanes().stream().flatMap(lane -> lane.items().stream().limit(1))
+            .anyMatch(item -> item.kind() == Kind.DAMAGE);
+    }
+
+    /** Whether a row is one of those that are always on top. */
+    boolean isAnswer(Row row) {
+        return answers.contains(row.key());
     }
 
     private static boolean isOfSets(Row row) {
         return row.has(Subject.Type.VOTER_SETS);
     }
 
-    /** A voter with a new directory keeps its id, so that only its own rows show the change. They are never folded. */
     private static Optional<Summary> voters(List<Row> rows) {
-        Map<OptionalInt, Long> directories = rows.stream().filter(row -> row.voter().isPresent())
-            .collect(Collectors.groupingBy(Row::voter, Collectors.counting()));
         return rows.stream().filter(Rows::isOfSets).findFirst().map(sets -> new Summary(sets, rows.stream()
-            .filter(row -> row.group() == Group.VOTERS && !isOfSets(row) && directories.getOrDefault(row.voter(), 1L) == 1)
-            .map(Row::key).toList()));
+            .filter(row -> row.group() == Group.VOTERS && !isOfSets(row)).map(Row::key).toList()));
     }
 
     private static Optional<Summary> lostEpochs(List<Row> rows) {
@@ -107,6 +108,9 @@ final class Rows {
     Layout.Choice showing(Lane lane, Layout.Choice choice) {
         Set<String> closed = new HashSet<>(choice.folded());
         String key = lane.group() + "/" + lane.row();
+        if (answers.contains(key)) {
+            return choice;
+        }
         closed.remove((key.equals(curve) ? Group.LEVELS : lane.group()).name());
         summaries.stream().filter(summary -> summary.parts().contains(key))
             .filter(summary -> summary.row().lanes().stream().noneMatch(shown -> shown.subject().equals(lane.subject())
@@ -155,9 +159,16 @@ final class Rows {
     /** The layout of the rows that pass a filter. */
     Layout layout(Timeline timeline, Filter filter, Layout.Choice choice) {
         // In a layout a folded row is a narrow strip, but a closed row that stands for others has its full height.
-        Set<String> strips = choice.folded().stream().filter(key -> !opens(key)).collect(Collectors.toSet());
-        return Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
-            new Layout.Choice(choice.pinned(), choice.order(), strips, choice.hidden()));
+        Set<String> strips = choice.folded().stream().filter(key -> !opens(key) && !answers.contains(key))
+            .collect(Collectors.toSet());
+        List<String> onTop = Stream.concat(answers.stream(), choice.pinned().stream()).distinct().toList();
+        Layout layout = Layout.of(of(timeline, choice).stream().filter(filter::test).toList(),
+            new Layout.Choice(onTop, choice.order(), strips, choice.hidden()));
+        // Only what the user has pinned is marked as pinned.
+        return new Layout(layout.lines().stream().map(line -> line.row().filter(this::isAnswer).isEmpty() ? line
+            : new Layout.Line(line.group(), line.row(), line.left(), line.right(), line.y(), line.height(), false, false))
+            .toList(),
+            layout.height());
     }
 
     // ---- copies with the same history ----

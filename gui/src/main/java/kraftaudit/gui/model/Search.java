@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Lane;
@@ -22,6 +24,8 @@ import kraftaudit.audit.words.Zone;
 
 /** Finds places by offset, time, locator, or words of an item or its lane. */
 public final class Search {
+    private static final Pattern NUMBER = Pattern.compile(
+        "(?i)(?:(?<watermark>h|hw|high watermark)|(?<offset>o|offset))?\\s*[=:]?\\s*(?<digits>[0-9]{1,18})");
     static final int MOST = 200;
 
     private Search() {
@@ -50,7 +54,7 @@ public final class Search {
     }
 
     /**
-     * At most {@link #MOST} results: first an offset, a time or a locator, then what starts with the text, then the rest.
+     * At most {@link #MOST} results: first a number, a time or a locator, then what starts with the text, then the rest.
      *
      * @param stop checked regularly; the search ends when it returns true
      */
@@ -60,7 +64,7 @@ public final class Search {
         if (text.isEmpty()) {
             return results;
         }
-        offset(timeline, text).ifPresent(results::add);
+        results.addAll(numbered(timeline, text));
         time(timeline, text).ifPresent(results::add);
         Locator.parse(text).ifPresent(locator -> locator(timeline, locator).ifPresent(results::add));
         String[] words = text.split("\\s+");
@@ -83,7 +87,8 @@ public final class Search {
     }
 
     private static Result result(Lane lane, Item item) {
-        return Result.of(lane.name() + ": " + item.text(), item);
+        return Result.of(lane.name() + ": " + (item.label().isEmpty() ? item.kind().words() : item.label())
+            + (item.isPlaced() ? ", " + lane.where(item) : "") + item.status().map(status -> ", " + status).orElse(""), item);
     }
 
     /** Whether a name starts with the text as a whole word: {@code voter 11} does not start with {@code voter 1}. */
@@ -93,17 +98,24 @@ public final class Search {
             || !Character.isLetterOrDigit(text.charAt(text.length() - 1)));
     }
 
-    private static Optional<Result> offset(Timeline timeline, String text) {
-        String digits = text.replaceFirst("(?i)^(h|hw|offset|o)\\s*[=:]?\\s*(?=[0-9])", "");
-        if (!digits.matches("[0-9]{1,18}")) {
-            return Optional.empty();
+    /** A bare number is a high watermark, as on the axis and for {@code voters --at}, or else an offset. */
+    private static List<Result> numbered(Timeline timeline, String text) {
+        Matcher typed = NUMBER.matcher(text);
+        if (!typed.matches()) {
+            return List.of();
         }
-        long number = Long.parseLong(digits);
-        boolean watermark = text.toLowerCase(java.util.Locale.ROOT).startsWith("h");
-        // The record at an offset is the last one below the high watermark that follows it.
-        long h = watermark ? number : number + 1;
-        return h < timeline.offsetFrom() || h > timeline.offsetTo() ? Optional.empty()
-            : Optional.of(Result.at("go to " + (watermark ? "high watermark " : "offset ") + number, h));
+        long number = Long.parseLong(typed.group("digits"));
+        List<Result> results = new ArrayList<>();
+        if (typed.group("offset") == null) {
+            results.add(Result.at("go to high watermark " + number, number));
+        }
+        if (typed.group("watermark") == null) {
+            // The record at an offset is the last one below the high watermark that follows it.
+            results.add(Result.at("go to offset " + number, number + 1));
+        }
+        results.removeIf(result -> result.highWatermark().orElseThrow() < timeline.offsetFrom()
+            || result.highWatermark().orElseThrow() > timeline.offsetTo());
+        return results;
     }
 
     private static Optional<Result> time(Timeline timeline, String text) {

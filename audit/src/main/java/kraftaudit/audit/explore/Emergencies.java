@@ -1,0 +1,49 @@
+package kraftaudit.audit.explore;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Locator;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Kind;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.state.Origin;
+
+/** Marks on their nodes for the grave diagnoses that no record shows, such as a power loss. They stand at the end of the log. */
+final class Emergencies {
+    private Emergencies() {
+    }
+
+    record Mark(int node, Item item, Diagnosis diagnosis) {
+    }
+
+    /** At most one for each node, of its most urgent diagnosis. */
+    static List<Mark> of(ClusterReport report, List<Diagnosis> diagnoses) {
+        Origin last = report.analysis().last();
+        Map<Integer, Mark> marks = new TreeMap<>();
+        for (Diagnosis diagnosis : diagnoses) {
+            boolean grave = diagnosis.urgency() == Urgency.ACT_NOW || diagnosis.urgency() == Urgency.DOWN;
+            boolean inLog = diagnosis.incident().isPresent()
+                || diagnosis.findings().stream().limit(1).anyMatch(finding -> finding.where().offset().isPresent());
+            if (grave && !inLog && last.offset() >= 0) {
+                diagnosis.nodes().forEach(node -> marks.putIfAbsent(node, new Mark(node, new Item(Kind.DAMAGE, last.offset(),
+                    last.offset() + 1, last.timestamp(), last.timestamp(), Optional.empty(), words(report, node, diagnosis),
+                    Locator.offset("", -1)), diagnosis)));
+            }
+        }
+        return List.copyOf(marks.values());
+    }
+
+    private static String words(ClusterReport report, int node, Diagnosis diagnosis) {
+        Liveness liveness = Nodes.of(report.analysis()).liveness(node);
+        if (diagnosis.urgency() != Urgency.ACT_NOW || !liveness.mayHaveLostWrites() || liveness == Liveness.OLDER_DISK) {
+            return diagnosis.urgency().label();
+        }
+        return liveness.isKnownDown() ? "no clean shutdown" : "signs of a crash";
+    }
+}

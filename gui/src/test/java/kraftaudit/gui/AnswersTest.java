@@ -1,0 +1,109 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.control.TableView;
+import javafx.stage.Stage;
+import kraftaudit.audit.quorum.QuorumLine;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.timeline.Lane;
+import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.timeline.Row;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/** The first screen on a small display. The high watermarks and the nodes are those in the description of each sample. */
+@ExtendWith(ApplicationExtension.class)
+class AnswersTest {
+    @TempDir
+    Path folder;
+    private Opened opened;
+
+    @Start
+    void start(Stage stage) {
+        opened = Opened.empty(stage, folder.resolve("window.json"), Rules::check, 1366, 736);
+    }
+
+    private List<Row> rowsInView() {
+        TimelinePane pane = opened.view().timeline();
+        return opened.get(() -> {
+            Layout layout = pane.picture().layout();
+            assertTrue(pane.rulerHeight() + layout.height() <= pane.getHeight(), "a lane is sliced");
+            return layout.lines().stream().flatMap(line -> line.row().stream()).toList();
+        });
+    }
+
+    private List<String> redBars() {
+        return rowsInView().stream().flatMap(row -> row.lanes().stream().flatMap(lane -> lane.items().stream())
+            .filter(item -> item.kind() == Kind.DAMAGE).map(item -> row.title() + ": " + item.label())).toList();
+    }
+
+    private List<String> spans(String name) {
+        Lane lane = opened.lane(name);
+        return lane.items().stream().map(item -> lane.where(item) + ": " + item.label()).toList();
+    }
+
+    private TableView<?> table() {
+        return (TableView<?>) opened.node("voters");
+    }
+
+    private void selects(String highWatermarks) {
+        TableView<?> table = table();
+        opened.until(() -> table.getSelectionModel().getSelectedItem() instanceof QuorumLine line
+            && line.highWatermarks().equals(highWatermarks));
+    }
+
+    @Test
+    void theAnswersAreOnTopAndTheTableFollowsTheCursor() {
+        opened.open("cluster-id-at-upgrade");
+        assertEquals(List.of("committed voters", "metadata.version", "cluster id check"),
+            rowsInView().stream().limit(3).map(Row::title).toList());
+        assertEquals(List.of("high watermarks 0 to 25: not applicable", "high watermarks 26 to 122: passes"),
+            spans("cluster id check"));
+        opened.run(() -> opened.window().view().orElseThrow().model().go(27));
+        selects("26 to 27");
+        TableView<?> table = table();
+        opened.run(() -> table.getSelectionModel().clearAndSelect(1));
+        assertEquals(3, opened.model().cursor().get());
+    }
+
+    @Test
+    void theCursorStandsWhereTheCheckFails() {
+        opened.open("mv-4.5-without-cluster-id");
+        assertTrue(opened.words("verdict").contains("FAILS at high watermarks 12 to 24"), opened.words("verdict"));
+        assertTrue(opened.words("cursor").matches("(?s)High watermark 12,.*FAILS: missing.*"), opened.words("cursor"));
+        assertEquals(List.of("cluster id check: FAILS: missing"), redBars());
+        selects("12 to 24");
+    }
+
+    @Test
+    void aSplitIsDrawnOnBothSides() {
+        opened.open("split-quorum");
+        assertEquals(List.of("split: controllers 1 and 2", "split: controllers 3, 4 and 5"), redBars());
+        String window = opened.get(() -> Opened.words(opened.window()));
+        assertEquals(2, window.split("The quorum has split").length, "the headline stands once");
+    }
+
+    @Test
+    void aPowerLossIsDrawnOnItsNodes() {
+        opened.open("emergencies/power-loss.tar.xz");
+        assertEquals(List.of("broker 1", "broker 2", "broker 3"), redBars().stream().map(bar -> bar.split(":")[0]).toList());
+        assertTrue(spans("voters").contains("high watermarks 194 to 220: {1, 3}"), spans("voters").toString());
+    }
+
+    @Test
+    void textLogsOpenWithoutALogDirectory() {
+        opened.run(() -> opened.window().open(List.of(Path.of("../audit/src/test/logs/disk-full/node1/logs")), Optional.empty(),
+            Optional.empty()));
+        opened.until(() -> opened.window().lookup("#text-logs") != null);
+        opened.shows("log-events", "no space left on device");
+    }
+}
