@@ -119,7 +119,7 @@ final class Grouping {
     /** From {@link QuorumFaults}, or else from the rule's page. All such findings of a rule are one diagnosis. */
     private List<Assessment> byDefault(Finding finding, Optional<ClusterReport> cluster) {
         Scene scene = new Scene(finding, cluster);
-        Optional<Assessment> known = QuorumFaults.of(scene);
+        Optional<Assessment> known = QuorumFaults.of(scene, !causes.containsKey(finding.ruleId()));
         if (known.isPresent()) {
             return List.of(known.get());
         }

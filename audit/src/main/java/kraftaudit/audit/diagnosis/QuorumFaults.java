@@ -20,9 +20,8 @@ public final class QuorumFaults {
     private static final String REJOIN = "Once the quorum has a leader, remove %s with `kafka-metadata-quorum.sh "
         + "remove-controller` and add it again with `add-controller`, one voter at a time.";
     private static final String FORMAT_AGAIN = "Format %s again, but only if a majority of the other voters holds every "
-        + "committed "
-        + "record. Stop it first, and move meta.properties and __cluster_metadata-0 out of its log directory. Leave partition "
-        + "folders where they are.";
+        + "committed record. Stop it first, and move meta.properties and __cluster_metadata-0 out of its log directory. Leave "
+        + "partition folders where they are.";
 
     private QuorumFaults() {
     }
@@ -37,15 +36,20 @@ public final class QuorumFaults {
         }
     }
 
-    /** Empty for a note, and for a rule about something else. */
-    static Optional<Assessment> of(Scene scene) {
+    /**
+     * Empty for a note, and for a rule about something else.
+     *
+     * @param first whether it is the first finding of its rule. Only that one gets commands, as there can be hundreds
+     */
+    static Optional<Assessment> of(Scene scene, boolean first) {
         Finding finding = scene.finding();
         if (finding.severity() == Severity.NOTE) {
             return Optional.empty();
         }
         return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
-            .because(FindingWords.detail(finding)).needs(fault.steps()));
+            .because(FindingWords.detail(finding))
+            .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
     }
 
     /** Each table passes a rule that it does not have to the next; the last one answers null. */
@@ -73,8 +77,7 @@ public final class QuorumFaults {
                 Action.of(Type.FOLLOW_UP, scene.node(), "Copy the log directory again and repeat the audit. If the difference "
                     + "remains, find out which of the two files was changed."));
             case "E06" -> new Fault("The log shows " + scene.leaderName() + " as a leader, although it was not a voter.",
-                NOT_KAFKA,
-                scene.compare(Type.FOLLOW_UP), scene.dump());
+                NOT_KAFKA, scene.compare(Type.FOLLOW_UP), scene.dump());
             case "E07" -> new Fault("The votes with which " + scene.leaderName() + " became leader do not add up.", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
             case "E08" -> new Fault("When " + scene.leaderName() + " became leader, it used another list of voters than the log "
@@ -88,50 +91,51 @@ public final class QuorumFaults {
                 Action.of(Type.CHECK, scene.voters(), "Copy the log directory and repeat the audit, to see whether the other "
                     + "voters have elected a leader of their own."),
                 Action.of(Type.FOLLOW_UP, "If there is no second leader, start the other voters first, and then "
-                    + scene.concernedName()
-                    + ", one at a time. Restart each controller once more after it has caught up.")).as(Urgency.ACT_NOW);
+                    + scene.concernedName() + ", one at a time. Restart each controller once more after it has caught up."))
+                .as(Urgency.ACT_NOW);
             default -> ofVoters(scene);
         };
     }
 
     private static Fault ofVoters(Scene scene) {
         return switch (scene.finding().ruleId()) {
-            case "V01" -> new Fault("The list of voters has one node id or one disk twice, for " + scene.concernedName() + ".",
+            case "V01" -> new Fault("The list of voters " + scene.place() + " has the node id or the disk of "
+                + scene.concernedName() + " twice.",
                 "Two controllers were formatted with the same id, a volume was cloned, or the record was written by hand.",
                 scene.onConcerned(Type.ADMINISTER, "Compare directory.id in meta.properties with the list of voters, and remove "
                     + "the wrong entry with `kafka-metadata-quorum.sh remove-controller`."));
-            case "V02" -> new Fault("The list of voters has no directory id for " + scene.concernedName() + ", so it could vote "
-                + "with an empty disk.", NOT_KAFKA, Action.of(Type.ADMINISTER, REJOIN.formatted(scene.concernedName())));
-            case "V03" -> new Fault("The list of voters " + scene.place() + " is empty, so no leader can be elected.", NOT_KAFKA,
-                Action.of(Type.FOLLOW_UP, "Plan a recovery from the log of " + scene.nodeName()
-                    + " that ends before that record.")
-                    .tool("recover", (scene.finding().where().offset().isPresent()
-                        ? "--before " + scene.finding().where().offset().getAsLong() + " " : "") + "--voters " + scene.node()
-                        .stream().map(String::valueOf).findFirst()
-                        .orElse("IDS") + " --plan"));
+            case "V02" -> new Fault("The list of voters " + scene.place() + " has no directory id for "
+                + scene.concernedName() + ", so it could vote with an empty disk.", NOT_KAFKA,
+                Action.of(Type.ADMINISTER, REJOIN.formatted(scene.concernedName())));
+            case "V03" -> new Fault("The list of voters " + scene.place() + " is empty, and nobody can lead with it.", NOT_KAFKA,
+                scene.recoverBefore());
             case "V06" -> new Fault("The log has kraft.version as an ordinary feature " + scene.place() + ", where Kafka ignores "
                 + "it.", "Early versions of dynamic quorums wrote it that way.",
-                Action.of(Type.FOLLOW_UP, "Check with `kafka-features.sh describe` that " + scene.votersName() + " run with the "
-                    + "kraft.version that you expect."));
+                Action.of(Type.FOLLOW_UP, "Check with `kafka-features.sh describe` that the kraft.version of "
+                    + scene.votersName() + " is the one that you expect."));
             case "V08" -> new Fault("The voters and kraft.version 1 are not recorded together " + scene.place() + ".", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
             case "V09" -> new Fault("kraft.version is set to a lower or unknown level " + scene.place() + ".",
                 "A newer release of Kafka wrote the record, or it was edited.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "Check which release of Kafka runs. If it is newer than this tool, "
                     + "repeat the audit with a newer kraft-audit."), scene.dump());
-            case "V11" -> new Fault("The other voters have no address at which to reach " + scene.concernedName() + ".",
+            case "V11" -> new Fault("The list of voters " + scene.place() + " has no address at which the others can reach "
+                + scene.concernedName() + ".",
                 "Its controller.listener.names differs from theirs, in the names or in their order.",
                 scene.onConcerned(Type.FOLLOW_UP, "Set controller.listener.names as on the other voters, and restart the node. "
                     + "It then updates its address."));
-            case "V12" -> new Fault("The address that is recorded for " + scene.concernedName() + " cannot be connected to.",
+            case "V12" -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
+                + " an address that nobody can connect to.",
                 "Its listeners have a wildcard host or port 0, and advertised.listeners is not set.",
                 scene.onConcerned(Type.FOLLOW_UP, "Set advertised.listeners to a host and port that the other nodes can reach, "
                     + "and restart the node."));
-            case "V13" -> new Fault("The same address is recorded for " + scene.concernedName() + ".",
+            case "V13" -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
+                + " the same address.",
                 "They advertise a loopback address, or that of a load balancer.",
                 scene.onConcerned(Type.FOLLOW_UP, "Set advertised.listeners to the node's own address, and restart one node "
                     + "after the other."));
-            case "V14" -> new Fault("The kraft.version in force is not supported by " + scene.concernedName() + ".",
+            case "V14" -> new Fault("According to the list of voters " + scene.place() + ", " + scene.concernedName()
+                + " does not support the kraft.version in force.",
                 "The node was downgraded to an older release of Kafka, or the record was written by hand. It still counts in "
                     + "every majority.", scene.onConcerned(Type.FOLLOW_UP,
                     "Install the release of Kafka that the other voters run."));
@@ -146,9 +150,8 @@ public final class QuorumFaults {
     }
 
     private static Fault ofChanges(Scene scene) {
-        Action review = Action.of(Type.FOLLOW_UP,
-            "Check that " + scene.votersName() + (scene.voters().size() == 1 ? " is the voter"
-            : " are the voters") + " that you want, and repeat any change that is missing.").tool("voters", "");
+        Action review = Action.of(Type.FOLLOW_UP, "Check that you want " + scene.votersName() + " to vote, and repeat any change "
+            + "that is missing.").tool("voters", "");
         return switch (scene.finding().ruleId()) {
             case "V04" -> new Fault("Several voters were changed at once " + scene.place() + ", although Kafka changes one at a "
                 + "time.", "Somebody forced the change, a second change was queued behind the first (KAFKA-20740), or records "
@@ -156,9 +159,8 @@ public final class QuorumFaults {
             case "V05" -> new Fault("The voters were replaced in one step " + scene.place() + ", so committed records can have "
                 + "been lost.", "A majority of the new voters need not include anyone who had the records of the old majority. "
                 + "Only a forced change does that.", review, scene.compare(Type.FOLLOW_UP));
-            case "V16" -> new Fault("The voters were changed " + scene.place()
-                + ", although nothing shows that the previous change "
-                + "was committed.",
+            case "V16" -> new Fault("The voters were changed " + scene.place() + ", although nothing shows that the previous "
+                + "change was committed.",
                 "Two changes came in quick succession while the leader was stalled. The second can undo the first.", review);
             case "V17" -> new Fault("The log shows " + scene.leaderName() + " changing other voters as soon as it became leader.",
                 NOT_KAFKA, review, scene.dump());
@@ -194,8 +196,8 @@ public final class QuorumFaults {
                 "A controller has a bug, a downgrade was forced, or the log was put together from two.", release, scene.dump());
             case "M05" -> new Fault("A feature has a level that the other levels do not allow, " + scene.place() + ".",
                 "The level was forced, or metadata.version was lowered below what the feature needs.",
-                Action.of(Type.FOLLOW_UP, "Have " + scene.votersName() + " lower that feature or raise metadata.version, with "
-                    + "`kafka-features.sh`."));
+                Action.of(Type.FOLLOW_UP, "Connect `kafka-features.sh` to " + scene.votersName() + ", and lower that feature or "
+                    + "raise metadata.version."));
             case "M06" -> new Fault("The record " + scene.place() + " does not match the registration of "
                 + Names.nodes("broker", scene.concerned()) + ", and nodes can stop at it.",
                 "The log has records of two clusters, it was edited or restored, or a controller has a bug. The disk is not at "

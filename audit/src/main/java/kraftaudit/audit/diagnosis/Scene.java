@@ -91,6 +91,14 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
         return look.tool("dump", Quote.shell(FindingWords.where(finding)));
     }
 
+    Action recoverBefore() {
+        OptionalLong offset = finding.where().offset();
+        String before = offset.isPresent() ? "--before " + offset.getAsLong() + " " : "";
+        return Action.of(Type.FOLLOW_UP, "If the quorum has no leader, plan a recovery from the log of " + nodeName()
+            + " without that record.").tool("recover",
+            before + "--voters " + (node().isEmpty() ? "IDS" : node().get(0)) + " --plan");
+    }
+
     Action onConcerned(Type type, String words) {
         return Action.of(type, concerned(), words);
     }

@@ -62,7 +62,7 @@ final class GuideBuilder {
     /** The best recovery is the one that is not needed. */
     private List<Part> firstThought() {
         if (recovery.former().size() < 2 || !recovery.preparation().isNeeded() || !recovery.circumstances().abandoned().isEmpty()
-            || recovery.circumstances().before().isPresent()) {
+            || recovery.circumstances().before().isPresent() || recovery.loss().conflict()) {
             return List.of();
         }
         // Nobody knows which of the two sets counts, and trying costs nothing.

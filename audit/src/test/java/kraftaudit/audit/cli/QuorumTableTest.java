@@ -101,6 +101,16 @@ class QuorumTableTest {
         assertTrue(text.contains("added controller 3 20:06:59Z LOST adding controller 4 at offset 54; controller 3 took"), text);
     }
 
+    /** When all five nodes of this sample ran again, node 1 died. */
+    @Test
+    void noPlanForASplitStartsBothSidesAsTheyAre() {
+        String folder = Samples.folder("split-quorum").toString();
+        assertTrue(Ran.run("audit", folder).flat().contains("1. On controllers 1 and 2: Stop Kafka now."));
+        Ran plan = Ran.run("recover", folder, "--from=node1", "--voters", "1,2,3,4,5", "--plan");
+        assertEquals(0, plan.code(), plan.err());
+        assertFalse(plan.flat().contains("Then start them"), plan.out());
+    }
+
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#names")
     void theTextFitsOnOneScreen(String sample) {
