@@ -28,8 +28,7 @@ public final class Terms {
         new Term("partition, replica", "partition", "A topic is split into partitions. Each is stored on several brokers as "
             + "replicas, of which one leads. Without a leader it is offline."),
         new Term("principal", "principal", "A user or an application, as Kafka knows it."),
-        new Term("proven", "proven", "The files themselves show that a record was committed. voters.csv lists the "
-            + "proofs."),
+        new Term("proven", "proven", "The files themselves show that a record was committed. voters.csv lists the proofs."),
         new Term("quorum, voter", "voter", "The voters are the controllers that must agree on each change. Together they are "
             + "the quorum."),
         new Term("topic", "topic", "A named stream of messages."),

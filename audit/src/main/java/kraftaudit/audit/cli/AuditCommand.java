@@ -166,16 +166,14 @@ final class AuditCommand extends CaptureCommand {
         return List.of(
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",
             "--output DIR: report.txt, report.html, columns.html, outcomes.csv (the CSV), findings.csv (only the findings, with "
-                + "a column "
-                + "locator), incidents.csv, coverage.csv, gaps.csv, "
+                + "a column locator), incidents.csv, coverage.csv, gaps.csv, "
                 + "diagnoses.csv, plan.csv, quorum.csv, access-changes.csv, evidence.csv, evidence.sha256, "
                 + "voters.csv, timeline.csv, report.json, report.sarif, timeline.svg, manifest.json, manifest.sha256; "
                 + "with text logs logs.csv, with --with-access access.csv, "
                 + "with --with-state state.csv, with --with-changes changes.csv and changes.txt. Everything but the manifest is "
                 + "the same for the same input, version and date. With --each: captures/NAME/ holds a case folder for each "
-                + "capture; "
-                + "summary.txt, summary.csv, summary.json, outcomes.csv and findings.csv cover all of them, with a column "
-                + "capture.");
+                + "capture; summary.txt, summary.csv, summary.json, outcomes.csv and findings.csv cover all of them, with a "
+                + "column capture.");
     }
 
     @Override

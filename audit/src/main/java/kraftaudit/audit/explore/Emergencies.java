@@ -41,7 +41,8 @@ final class Emergencies {
 
     private static String words(ClusterReport report, int node, Diagnosis diagnosis) {
         Liveness liveness = Nodes.of(report.analysis()).liveness(node);
-        if (diagnosis.urgency() != Urgency.ACT_NOW || !liveness.mayHaveLostWrites() || liveness == Liveness.OLDER_DISK) {
+        boolean endangersMessages = diagnosis.urgency() == Urgency.ACT_NOW && !diagnosis.partitions().isEmpty();
+        if (!endangersMessages || !liveness.mayHaveLostWrites() || liveness == Liveness.OLDER_DISK) {
             return diagnosis.urgency().label();
         }
         return liveness.isKnownDown() ? "no clean shutdown" : "signs of a crash";

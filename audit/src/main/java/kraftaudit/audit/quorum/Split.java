@@ -1,5 +1,6 @@
 package kraftaudit.audit.quorum;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,13 +71,20 @@ public record Split(long offset, Side main, Side other) {
             branch.spans().stream().flatMap(span -> span.voters().stream()).flatMap(voters -> voters.ids().stream()));
     }
 
-    /** Such as {@code controllers 1 and 2 against 3, 4 and 5}. */
+    /** It is not so if one controller wrote both histories, as it does when it is restored from an older disk. */
+    private boolean isBetweenControllers() {
+        return !other.controllers().isEmpty() && !main.controllers().isEmpty()
+            && Collections.disjoint(other.controllers(), main.controllers());
+    }
+
+    /** Such as {@code controllers 1 and 2 against 3, 4 and 5}, or else the names of the copies. */
     public String sides() {
-        boolean bothKnown = !other.controllers().isEmpty() && !main.controllers().isEmpty();
-        return other.name() + " against " + (bothKnown ? English.and(main.controllers()) : main.name());
+        return isBetweenControllers() ? other.name() + " against " + English.and(main.controllers())
+            : English.and(other.branch().holders()) + " against " + English.and(main.branch().holders());
     }
 
     public String sentence() {
-        return "The quorum has split: " + sides() + ".";
+        return (isBetweenControllers() ? "The quorum has split: " : "The metadata log has split into two histories: ") + sides()
+            + ".";
     }
 }

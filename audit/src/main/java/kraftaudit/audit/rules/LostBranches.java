@@ -67,7 +67,8 @@ final class LostBranches {
         Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each of these commands lists what its choice loses, and "
             + "its plan saves the messages of lost topics.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
-            recover = recover.tool("recover", "--from=" + Quote.shell(side.holders().get(0)) + " --voters "
+            String copy = Stream.concat(side.holders().stream(), side.copies().stream()).findFirst().orElse("COPY");
+            recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
                 + (voters.isEmpty() ? "IDS" : voters) + " --plan");
         }
         return recover;

@@ -101,6 +101,12 @@ class QuorumTableTest {
         assertTrue(text.contains("added controller 3 20:06:59Z LOST adding controller 4 at offset 54; controller 3 took"), text);
     }
 
+    @Test
+    void aRestoredControllerIsNoSecondQuorum() {
+        String text = Ran.run("voters", "src/test/packed/controller-restored.tar.xz").out();
+        assertTrue(text.startsWith("The metadata log has split into two histories: node2 against node1."), text);
+    }
+
     /** When all five nodes of this sample ran again, node 1 died. */
     @Test
     void noPlanForASplitStartsBothSidesAsTheyAre() {
