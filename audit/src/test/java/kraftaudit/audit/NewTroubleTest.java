@@ -46,4 +46,16 @@ class NewTroubleTest {
         assertTrue(TriageTables.planCsv(answers.triage(), false).lines().toList().get(1).contains(STEP));
         assertTrue(Sarif.render(report).contains(SUMMARY));
     }
+
+    /** Without the failure, this plan starts all three nodes. */
+    @Test
+    void aRuleThatThrowsHoldsEveryNode() throws NothingFound {
+        Rule broken = new Rule("N99", "Nothing throws", Severity.IRREGULAR, Set.of(), List.of(),
+            (Check.OnCluster) (input, verdict) -> List.of().get(0));
+        AuditReport report = Audit.audit(Stream.concat(Rules.ALL.stream(), Stream.of(broken)).toList(),
+            Pipe.load(List.of(Captures.folder("orderly-end")), Pipe.Settings.defaults()));
+        Answers answers = Answers.of(report);
+        assertTrue(answers.lead().startsWith("Do not start any node yet") && answers.lead().contains("N99"), answers.lead());
+        assertEquals(List.of("HOLD"), answers.triage().plan().stream().map(PlanStep::action).toList());
+    }
 }

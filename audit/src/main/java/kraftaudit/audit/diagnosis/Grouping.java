@@ -49,6 +49,7 @@ final class Grouping {
         report.clusters().forEach(cluster -> cluster.findings().forEach(finding -> clusterOf.put(finding, cluster)));
         // A cause stands before what it explains.
         report.findings().forEach(this::add);
+        report.clusters().forEach(cluster -> FailedRules.of(report, cluster).ifPresent(failure -> add(cluster, failure)));
     }
 
     /** Adds something that breaks no rule. */

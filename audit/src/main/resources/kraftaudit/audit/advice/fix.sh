@@ -41,6 +41,7 @@ parts() {
 
 DRY_RUN=
 if [ "${1:-}" = --dry-run ]; then DRY_RUN=yes; shift; fi
+[ $# -eq 1 ] || set -- ''
 CONFIG_AS_GIVEN=${CONFIG:-}
 case ${CONFIG:-/} in /*) ;; *) CONFIG=$PWD/$CONFIG ;; esac
 case ${1:-} in
