@@ -2,6 +2,7 @@ package kraftaudit.audit;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.analysis.Urgency;
 
 /**
@@ -12,9 +13,11 @@ import kraftaudit.audit.analysis.Urgency;
  * @param examined  every source of evidence for every cluster
  * @param notes     findings that call for no diagnosis
  * @param script    the shell script that the steps refer to; empty if none does
+ * @param files     what that script needs beside it
  */
+@SuppressWarnings("exports")
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
-                     Optional<String> script) {
+                     Optional<String> script, List<Attachment> files) {
     /** Nothing was examined. */
     public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
@@ -23,6 +26,13 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         plan = List.copyOf(plan);
         examined = List.copyOf(examined);
         notes = List.copyOf(notes);
+        files = List.copyOf(files);
+    }
+
+    /** With a script that needs no other file. */
+    public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
+        Optional<String> script) {
+        this(diagnoses, plan, examined, notes, script, List.of());
     }
 
     /** That of the first diagnosis. */

@@ -3,6 +3,7 @@ package kraftaudit.audit;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SliceRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.nio.file.Files;
@@ -36,5 +37,14 @@ class PackageCirclesTest {
         String source = classFile.replaceFirst(".*/kraftaudit/", "kraftaudit/").replaceFirst("(\\$.*|\\.class)$", ".java");
         return Stream.of("reader", "replay", "audit").anyMatch(module -> Files.exists(Path.of("..", module, "src/main/java",
             source)));
+    }
+
+    /** The model of a restart works on plain values, so that a simulation can drive it. */
+    @Test
+    void theModelOfARestartReadsNoFile() {
+        ArchRuleDefinition.noClasses().should().dependOnClassesThat()
+            .resideInAnyPackage("java.io..", "java.nio..", "kraftaudit.audit..", "kraftaudit.reader.capture..")
+            .check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
+                .importPackages("kraftaudit.replay.crash"));
     }
 }

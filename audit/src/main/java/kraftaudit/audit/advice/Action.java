@@ -3,6 +3,7 @@ package kraftaudit.audit.advice;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kraftaudit.replay.crash.Step;
 
 /**
  * Something that a finding needs done. The planner merges equal actions, orders them by type, and drops those whose precondition
@@ -48,11 +49,13 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         WRITE_SCRIPT(Precondition.NONE),
         /** Stop running nodes, which the plan starts again. */
         SHUT_DOWN(Precondition.NONE),
+        /** Keep stopped controllers from starting until they have the repair. */
+        BLOCK_CONTROLLERS(Precondition.NONE),
         SAVE(Precondition.NONE),
         REPAIR_FILES(Precondition.NONE),
-        COPY_REPLICAS(Precondition.NONE),
-        REPLACE_REPLICAS(Precondition.NONE),
         CHANGE_SETTING(Precondition.NONE),
+        /** Add the records that let only complete replicas lead. The controllers can start again afterwards. */
+        REPAIR_METADATA(Precondition.NONE),
         /** Turn to {@code recover}, whose plan takes over from there. */
         RECOVER_QUORUM(Precondition.NONE),
         /** Give the new voters the log that {@code recover} wrote. */
@@ -124,6 +127,13 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
 
     public Action with(Task task) {
         return new Action(type, nodes, text, commands, Stream.concat(tasks.stream(), Stream.of(task)).toList());
+    }
+
+    /** What it does to the cluster, for the gate. */
+    public List<Step> effects() {
+        Stream<Step> starts = type.precondition() == Precondition.MAY_START ? nodes.stream().map(Step.Start::new)
+            : Stream.empty();
+        return Stream.concat(tasks.stream().flatMap(task -> task.effects().stream()), starts).toList();
     }
 
     /** With the names that Kafka's tools have in Confluent's distributions. The script finds either by itself. */

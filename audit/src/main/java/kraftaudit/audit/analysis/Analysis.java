@@ -165,7 +165,7 @@ public final class Analysis {
 
     /** The newest copy of each node, with all its log directories and its settings. */
     public List<NodeCopy> nodes() {
-        return nodes.newest(cluster);
+        return recovery.filter(AssumedRecovery::wentBack).isPresent() ? nodes.withOtherHistories(cluster) : nodes.newest(cluster);
     }
 
     /** The settings of this cluster's nodes, also of those without a copy: from a file, or else from the text log. */

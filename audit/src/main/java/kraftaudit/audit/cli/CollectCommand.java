@@ -2,9 +2,16 @@ package kraftaudit.audit.cli;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;
 import picocli.CommandLine.Command;
@@ -13,40 +20,74 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The script that copies a node's files in the right order. */
-@Command(addMethodSubcommands = false, name = "collect", header = "a script that copies the files of a node",
-    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit collect",
-    description = {"", "Prints a shell script that copies the metadata log and the small files of a node's log directories",
-        "and writes them as a tar. It runs on the node, needs no tar, and writes nothing there.",
-        "It ends with 1 if anything could not be copied. The archive holds credentials: keep it private.",
-        "Name each folder of log.dirs and metadata.log.dir, or one that holds them all.",
-        "Name its server.properties too: only harmless keys are copied. Partition folders are listed,",
-        "with their topic ids, leader epochs and the timestamps of segments. No message leaves the node.",
-        "It also notes free space, owners and modes, and log directories that are empty.",
-        "With --logs FOLDER as its first arguments, it also takes Kafka's text logs, except the request log.", ""},
+/** Copies a node's files in the right order, or prints the script that does. */
+@Command(addMethodSubcommands = false, name = "collect", header = "copies the files of a node, without its messages",
+    synopsisHeading = "Usage: ", customSynopsis = "kraft-audit collect [[--logs FOLDER] PATH... > NODE.tar]",
+    description = {"", "On a node, writes the metadata log and the small files of its log directories as a tar. It also verifies",
+        "where the log of each partition ends, which the repair after a crash needs. No message leaves the node,",
+        "and nothing is written there. The archive holds credentials: keep it private.",
+        "Name each folder of log.dirs and metadata.log.dir, or one that holds them all, and server.properties,",
+        "of which only harmless keys are copied. It ends with 1 if anything could not be copied.",
+        "Without a PATH, it prints a shell script for nodes without Java. The script takes the same arguments",
+        "and writes the same archive, but verifies no log.", ""},
     footer = {"", "Examples:", "  umask 077; set -C",
+        "  kraft-audit collect /var/lib/kafka /etc/kafka/server.properties > broker2.tar",
         "  kraft-audit collect | ssh controller1 sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | kubectl exec -i controller1 -- sh -s -- /var/lib/kafka > controller1.tar",
         "  kraft-audit collect | ssh broker2 sh -s -- --logs /var/log/kafka /var/lib/kafka > broker2.tar",
         "  kraft-audit audit controller1.tar controller2.tar controller3.tar"})
 final class CollectCommand implements Callable<Integer> {
+    private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
+
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
     private boolean help;
-    @Parameters(hidden = true, arity = "0..*")
+
+    @Option(names = "--logs", paramLabel = "FOLDER", description = "also take Kafka's text logs, except the request log")
+    private Optional<String> logs = Optional.empty();
+
+    @Parameters(paramLabel = "PATH", arity = "0..*", description = "the log directories and the settings of this node")
     private List<String> given = List.of();
+
     @Spec
     private CommandSpec spec;
+    private OutputStream out = OutputStream.nullOutputStream();
+
+    void writeTo(OutputStream stream) {
+        out = stream;
+    }
 
     @Override
-    public Integer call() throws IOException, WrongUsage {
-        if (!given.isEmpty()) {
-            throw new WrongUsage("collect only prints a script, which runs on the node: kraft-audit collect | ssh NODE sh -s -- "
-                + "/var/lib/kafka > NODE.tar");
+    public Integer call() throws IOException, WrongUsage, InterruptedException {
+        if (given.isEmpty() && logs.isEmpty()) {
+            spec.commandLine().getOut().print(script());
+            return ExitCode.NOTHING;
         }
+        boolean toTerminal = out instanceof StandardOutput && Terminal.isStandardOutput();
+        if (given.isEmpty() || toTerminal) {
+            throw new WrongUsage("collect writes an archive: kraft-audit collect /var/lib/kafka > NODE.tar");
+        }
+        if (out instanceof StandardOutput && Files.isRegularFile(STANDARD_OUTPUT)) {
+            closeToOthers();
+        }
+        List<String> arguments = Stream.concat(logs.stream().flatMap(folder -> Stream.of("--logs", folder)), given.stream())
+            .toList();
+        return new NodeArchive(spec.commandLine().getErr()).write(script(), arguments, out);
+    }
+
+    /** The metadata log holds credentials. */
+    private void closeToOthers() {
+        try {
+            Files.setPosixFilePermissions(STANDARD_OUTPUT, PosixFilePermissions.fromString("rw-------"));
+        } catch (IOException notOurs) {
+            CommandLineTool.problem(spec.commandLine().getErr(),
+                "the archive holds credentials, and others may be able to read it");
+        }
+    }
+
+    private static String script() throws IOException {
         try (InputStream in = CollectCommand.class.getResourceAsStream("collect.sh")) {
-            spec.commandLine().getOut().print(new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                .replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS)));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                .replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS));
         }
-        return ExitCode.NOTHING;
     }
 }

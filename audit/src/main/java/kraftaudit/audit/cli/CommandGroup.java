@@ -6,7 +6,7 @@ import java.util.List;
 enum CommandGroup {
     START("Start here", "audit", "logs", "collect", "explain", "gui"),
     ASK("Ask", "incidents", "changes", "state", "timeline", "disk", "voters", "describe", "access"),
-    REPAIR("Repair", "partitions", "compare", "recover"),
+    REPAIR("Repair", "plan", "partitions", "compare", "recover"),
     MORE("More", "verify", "dump", "rules", "schema", "completion", "man");
 
     private final String title;

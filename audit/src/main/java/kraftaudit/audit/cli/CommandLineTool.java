@@ -55,6 +55,7 @@ public final class CommandLineTool {
         COMMANDS.put("voters", VotersCommand.class);
         COMMANDS.put("describe", DescribeCommand.class);
         COMMANDS.put("access", AccessCommand.class);
+        COMMANDS.put("plan", PlanCommand.class);
         COMMANDS.put("partitions", PartitionsCommand.class);
         COMMANDS.put("compare", CompareCommand.class);
         COMMANDS.put("recover", RecoverCommand.class);
@@ -223,6 +224,9 @@ public final class CommandLineTool {
         }
         if (command.getCommand() instanceof DumpCommand dump) {
             dump.writeTo(bytes);
+        }
+        if (command.getCommand() instanceof CollectCommand collect) {
+            collect.writeTo(bytes);
         }
     }
 

@@ -10,12 +10,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
-import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.changes.NothingFits;
 import kraftaudit.audit.changes.Wanted;
-import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.ChosenPartitions;
 import kraftaudit.audit.partitions.PartitionsDocument;
@@ -31,13 +29,12 @@ import picocli.CommandLine.Option;
 
 /** What the brokers hold, and what their next start does to it. */
 @Command(addMethodSubcommands = false, name = "partitions",
-    header = "whether a node will start, which messages are lost, and the repair script",
+    header = "whether a node will start, what each replica holds, and which messages are lost",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit partitions [options] PATH...",
     description = {"", "Compares the partition folders with the metadata. Says whether each node starts, what happens to",
         "each replica, how many committed messages are lost, and how to fix it. It shows no message.",
         "A PATH may also be a node's server.properties.", ""},
     footer = {"", "Examples:", "  kraft-audit partitions /captures/incident-42",
-        "  kraft-audit partitions --output fix /captures/incident-42",
         "  kraft-audit partitions --details --topic orders node1 node2 node3",
         "  kraft-audit partitions --format csv node1 > partitions.csv"})
 final class PartitionsCommand extends CaptureCommand {
@@ -85,13 +82,7 @@ final class PartitionsCommand extends CaptureCommand {
         AuditReport report = Rules.check(capture);
         Answers answers = Answers.of(report);
         if (folder.isPresent()) {
-            try (OutputFolder writing = OutputFolder.openNew(folder.get(), input().paths())) {
-                writing.write("PLAN.md", TriageText.markdown(answers, NextCommand.paths(List.of(), readingOptions())));
-                if (answers.triage().script().isPresent()) {
-                    writing.write(Script.NAME, answers.triage().script().get());
-                }
-                writing.commit();
-            }
+            PlanFolder.write(folder.get(), input().paths(), answers, NextCommand.paths(List.of(), readingOptions()));
         }
         List<ChosenPartitions> clusters = new ArrayList<>();
         Page page = new Page(output().style());
@@ -106,8 +97,7 @@ final class PartitionsCommand extends CaptureCommand {
             }
             clusters.add(chosen);
         }
-        folder.ifPresent(written -> page.blank().line(0, 2, "Written to " + written + ". Follow " + written.resolve("PLAN.md")
-            + ", step by step." + otherName(written, answers)));
+        folder.ifPresent(written -> page.blank().line(0, 2, PlanFolder.written(written, answers)));
         print(switch (format.format()) {
             case TEXT -> page.toString();
             case CSV -> PartitionsDocument.of(clusters, answers.triage()).csv(output().csvRaw());
@@ -116,12 +106,6 @@ final class PartitionsCommand extends CaptureCommand {
         if (clusters.stream().allMatch(chosen -> chosen.partitions().isEmpty())) {
             tellOfMissing(NothingFits.inCapture(capture, wanted));
         }
-        return failOn.exitCode(() -> report.findings().stream());
-    }
-
-    /** Otherwise the printed commands could run the script of an earlier plan. */
-    private static String otherName(Path written, Answers answers) {
-        return answers.triage().script().isEmpty() || written.endsWith(Script.FOLDER) ? ""
-            : " Its commands call this folder " + Script.FOLDER + ", so copy it to the nodes under that name.";
+        return report.hasDefect() ? ExitCode.FAULT : failOn.exitCode(() -> report.findings().stream());
     }
 }

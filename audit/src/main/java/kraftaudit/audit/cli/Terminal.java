@@ -20,9 +20,18 @@ public record Terminal(boolean colours, int columns, boolean progress) {
      * are.
      */
     static Terminal ofProcess() {
-        String told = System.getProperty("kraftaudit.terminal", System.console() != null ? "out err" : "");
+        String told = told();
         boolean out = told.contains("out");
         return new Terminal(out && System.getenv("NO_COLOR") == null, out ? width() : Style.WIDTH, told.contains("err"));
+    }
+
+    /** Whether the standard output of this process is a terminal. */
+    static boolean isStandardOutput() {
+        return told().contains("out");
+    }
+
+    private static String told() {
+        return System.getProperty("kraftaudit.terminal", System.console() != null ? "out err" : "");
     }
 
     private static int width() {

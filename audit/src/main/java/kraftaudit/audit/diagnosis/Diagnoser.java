@@ -2,9 +2,11 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
@@ -16,8 +18,10 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 
@@ -26,6 +30,7 @@ public final class Diagnoser {
     private final AuditReport report;
     private final List<PlanStep> steps = new ArrayList<>();
     private final Map<String, List<Task>> tasks = new LinkedHashMap<>();
+    private final Set<Attachment> files = new LinkedHashSet<>();
 
     private Diagnoser(AuditReport report) {
         this.report = report;
@@ -51,15 +56,18 @@ public final class Diagnoser {
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
-        return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)));
+        return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
+            List.copyOf(files));
     }
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
         String name = cluster.clusterId().isEmpty() ? "of unknown id" : cluster.clusterId();
-        List<Action> worded = Releases.isConfluent(cluster.analysis()) ? actions.stream().map(Action::forConfluent).toList()
-            : actions;
-        Plan plan = Plan.of(Nodes.of(cluster.analysis()), worded, cluster.clusterId(), several ? "Cluster " + name + ": " : "",
-            steps.size() + 1, cluster.analysis().upgrade());
+        Analysis analysis = cluster.analysis();
+        List<Action> all = Repairs.of(analysis, actions).actions();
+        List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
+        Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
+            several ? "Cluster " + name + ": " : "", steps.size() + 1, analysis.upgrade());
+        files.addAll(plan.files());
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
@@ -22,6 +23,10 @@ import kraftaudit.replay.health.Incident;
 
 /** Groups the findings of a report by root cause, and ranks the groups. */
 final class Grouping {
+    private static final String LIFT_HOLD = " To bring the node back, wait until the other voters have a leader, move its "
+        + "__cluster_metadata-0 out of the log directory, and repeat the audit. If they are no majority, use `kraft-audit "
+        + "recover`.";
+
     private final AuditReport report;
     private final Map<Finding, ClusterReport> clusterOf = new IdentityHashMap<>();
     private final Map<Key, Group> groups = new LinkedHashMap<>();
@@ -137,10 +142,25 @@ final class Grouping {
         } else if (advice.isEmpty()) {
             return List.of(assessment);
         }
+        if (finding.rule().family() == Family.F && page.action().holdsBack() && isCrashedObserver(cluster, scene.node())) {
+            return List.of(assessment.because("Only voters sync the metadata log, so a crash can take its end from a broker. The "
+                + "broker fetches it again when it starts."));
+        }
         boolean unfounded = page.action().holdsBack() && !scene.isOfCurrentCopy() && !page.allNodes();
         Action.Type type = unfounded ? Action.Type.CHECK : page.action();
         boolean onNode = !page.allNodes() && type != Action.Type.ADMINISTER;
-        return List.of(assessment.needs(Action.of(type, onNode ? scene.node() : List.of(), advice)));
+        boolean holdsForItsLog = onNode && type == Action.Type.HOLD && finding.rule().family() != Family.M;
+        String text = advice + (holdsForItsLog ? LIFT_HOLD : "");
+        return List.of(assessment.needs(Action.of(type, onNode ? scene.node() : List.of(), text)));
+    }
+
+    private static boolean isCrashedObserver(Optional<ClusterReport> cluster, List<Integer> ids) {
+        if (cluster.isEmpty()) {
+            return false;
+        }
+        Nodes nodes = Nodes.of(cluster.get().analysis());
+        List<Integer> voters = nodes.quorum().voters();
+        return !voters.isEmpty() && ids.stream().anyMatch(id -> !voters.contains(id) && nodes.liveness(id).mayHaveLostWrites());
     }
 
     /** The most urgent first. Among equals the worse incident comes first, and otherwise the graver finding. */

@@ -1,5 +1,6 @@
 package kraftaudit.audit.diagnosis;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
@@ -26,6 +28,8 @@ import kraftaudit.replay.state.Kind;
 public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all, Map<Integer, Liveness> states,
     List<Integer> shutDown, List<Integer> examined) {
 
+    private static final int MOST_LISTED = 8;
+
     /** Worked out once for each analysis. */
     public static Nodes of(Analysis analysis) {
         return analysis.derived(Nodes.class, Nodes::examine);
@@ -41,6 +45,19 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
             .flatMap(routine -> routine.of(Episode.Type.BROKER_DOWN).stream())
             .filter(down -> down.lasts() && down.began().type() != Cause.Type.REGISTERED).map(Episode::node).toList();
         return new Nodes(quorum, brokers, all, states(all, analysis.replicas()::liveness), shutDown, examined);
+    }
+
+    /** The cluster as the model of a restart sees it. Worked out once for each analysis. */
+    @SuppressWarnings("exports")
+    public static RestartModel model(Analysis analysis) {
+        return analysis.derived(RestartModel.class, any -> model(analysis, List.of()));
+    }
+
+    /** @param alsoCrashed nodes to take for crashed, although nothing shows it */
+    @SuppressWarnings("exports")
+    public static RestartModel model(Analysis analysis, List<Integer> alsoCrashed) {
+        Nodes nodes = of(analysis);
+        return RestartModel.of(analysis, nodes.quorum.voters(), nodes.quorum.forgetful(), nodes.all, alsoCrashed);
     }
 
     /** The nodes during a recovery, which stops each of them before it starts it. */
@@ -69,6 +86,22 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
         } else if (quorum.voters().containsAll(ids) && Collections.disjoint(ids, brokers)) {
             role = "controller";
         }
-        return role + (ids.size() == 1 ? " " : "s ") + English.and(ids);
+        return role + (ids.size() == 1 ? " " : "s ") + English.and(ids.size() <= MOST_LISTED ? ids : ranges(ids));
+    }
+
+    /** Such as {@code 1}, {@code 2} and {@code 101 to 160}. */
+    private static List<String> ranges(List<Integer> ids) {
+        List<String> ranges = new ArrayList<>();
+        int first = 0;
+        while (first < ids.size()) {
+            int last = first;
+            while (last + 1 < ids.size() && ids.get(last + 1) == ids.get(last) + 1) {
+                last++;
+            }
+            last = last - first < 2 ? first : last;
+            ranges.add(last == first ? ids.get(first).toString() : ids.get(first) + " to " + ids.get(last));
+            first = last + 1;
+        }
+        return ranges;
     }
 }

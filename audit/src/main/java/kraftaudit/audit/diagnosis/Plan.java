@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.upgrades.Release;
+import kraftaudit.replay.crash.ClusterAtEnd;
 
 /**
  * The plan for one cluster.
@@ -20,17 +22,19 @@ import kraftaudit.audit.upgrades.Release;
 public record Plan(List<Action> actions, List<PlanStep> steps) {
 
     /**
-     * @param wanted what the diagnoses ask for, the most urgent first
-     * @param prefix stands before the words of each step
+     * @param cluster what the gate applies the plan to
+     * @param wanted  what the diagnoses ask for, the most urgent first
+     * @param prefix  stands before the words of each step
      */
-    public static Plan of(Nodes nodes, List<Action> wanted, String clusterId, String prefix, int firstNumber) {
-        return of(nodes, wanted, clusterId, prefix, firstNumber, Optional.empty());
+    public static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix,
+        int firstNumber) {
+        return of(nodes, cluster, wanted, clusterId, prefix, firstNumber, Optional.empty());
     }
 
     /** @param upgrade the release that the audit asked about */
-    static Plan of(Nodes nodes, List<Action> wanted, String clusterId, String prefix, int firstNumber,
+    static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix, int firstNumber,
         Optional<Release> upgrade) {
-        List<Action> actions = Planner.plan(nodes, wanted);
+        List<Action> actions = CheckedPlan.of(nodes, cluster, wanted);
         StepWords words = new StepWords(nodes, actions, firstNumber, upgrade);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());
     }
@@ -51,5 +55,11 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
             }
         }
         return tasks;
+    }
+
+    /** What the script needs beside it. */
+    public List<Attachment> files() {
+        return actions.stream().flatMap(action -> action.tasks().stream()).flatMap(task -> task.files().stream()).distinct()
+            .toList();
     }
 }

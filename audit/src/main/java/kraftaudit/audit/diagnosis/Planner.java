@@ -29,7 +29,7 @@ final class Planner {
     }
 
     /** @param actions those of the most urgent diagnosis first */
-    static List<Action> plan(Nodes nodes, List<Action> actions) {
+    static List<Action> ordered(Nodes nodes, List<Action> actions) {
         List<Action> plan = new Planner(nodes, actions).plan();
         List<Action> waiting = forgetfulLast(nodes.quorum(), plan);
         return waiting.isEmpty() ? plan : new Planner(nodes, Stream.concat(actions.stream(), waiting.stream()).toList()).plan();
@@ -37,13 +37,14 @@ final class Planner {
 
     /**
      * A voter with an older disk can help to elect a leader that lacks committed records, so it starts once there is one. A plan
-     * that already has an order of starts keeps it.
+     * that already has an order of starts keeps it. After a repair, only a controller that has it can win.
      */
     private static List<Action> forgetfulLast(QuorumAtEnd quorum, List<Action> plan) {
         List<Integer> started = plan.stream().filter(action -> action.type() == Type.START)
             .flatMap(action -> action.nodes().stream()).toList();
         List<Integer> forgetful = quorum.forgetful().stream().filter(started::contains).toList();
-        boolean ordered = plan.stream().anyMatch(action -> action.type() == Type.WAIT || action.type() == Type.START_LAST);
+        boolean ordered = plan.stream().anyMatch(action -> action.type() == Type.WAIT || action.type() == Type.START_LAST
+            || action.type() == Type.REPAIR_METADATA);
         List<Integer> absent = quorum.down().stream().filter(id -> forgetful.contains(id) || !started.contains(id)).toList();
         if (forgetful.isEmpty() || ordered || !quorum.hasNoLeader() || !quorum.worksWithout(absent)) {
             return List.of();

@@ -46,7 +46,7 @@ final class StepWords {
         if (upgrade.isPresent()) {
             return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + Script.FOLDER);
         }
-        return action.tool("partitions", "--output " + Script.FOLDER);
+        return action.tool("plan", "--output " + Script.FOLDER);
     }
 
     /** The plan of a recovery has its variables set once, at the beginning. */
@@ -55,7 +55,7 @@ final class StepWords {
             return Script.ofRecovery(Integer.toString(number));
         }
         boolean movesAside = action.type() == Type.SAVE || action.type() == Type.REPAIR_FILES
-            || action.type() == Type.REPLACE_REPLICAS;
+            || action.type() == Type.REPAIR_METADATA;
         return (movesAside ? "OLD=/path/outside/log-dirs " : "") + "sh " + Script.FOLDER + "/" + Script.NAME + " " + number;
     }
 
@@ -65,13 +65,13 @@ final class StepWords {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : "Write the script for the next steps" + (who.isEmpty() ? "" : ", and copy its folder to " + who)
+                : "Write the repair" + (who.isEmpty() ? "" : ", and copy its folder to " + who)
                 + ". It deletes nothing, and --dry-run shows what it would do.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();
-            case SAVE, REPAIR_FILES, REPLACE_REPLICAS -> on(who + whileStopped(action), action);
-            case STOP, HOLD, CHECK, COPY_REPLICAS, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, RESTART, ADMINISTER,
+            case SAVE, REPAIR_FILES, BLOCK_CONTROLLERS, REPAIR_METADATA -> on(who + whileStopped(action), action);
+            case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, RESTART, ADMINISTER,
                 RESTART_WITH_SETTING, FOLLOW_UP -> on(who, action);
         };
     }

@@ -1,5 +1,6 @@
 package kraftaudit.audit.recover;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.repair.BatchEncoder;
+import kraftaudit.audit.repair.RepairRecords;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.PartitionFolder;
@@ -15,7 +18,6 @@ import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.PartitionState;
-import kraftaudit.replay.state.Value;
 
 /**
  * The records that follow a kept log when the old quorum may have gone on beyond it. The brokers' disks remember what it handed
@@ -24,10 +26,11 @@ import kraftaudit.replay.state.Value;
  * @param abortsTransaction whether a metadata transaction is open, which would take these records with it
  * @param nextProducerId    with an id that was used before, a broker acknowledges new messages and drops them as duplicates
  * @param raises            with a leader epoch below that of their last batch, followers never come back into sync
+ * @param repair            the records that let only complete replicas lead
  */
-record Corrections(boolean abortsTransaction, OptionalLong nextProducerId, List<Raise> raises) {
+record Corrections(boolean abortsTransaction, OptionalLong nextProducerId, List<Raise> raises, List<ByteBuffer> repair) {
 
-    static final Corrections NONE = new Corrections(false, OptionalLong.empty(), List.of());
+    static final Corrections NONE = new Corrections(false, OptionalLong.empty(), List.of(), List.of());
 
     /** A million blocks of ids, where a broker takes one at each start and one for every thousand producers. */
     private static final long PRODUCER_ID_MARGIN = 1_000_000_000L;
@@ -44,12 +47,15 @@ record Corrections(boolean abortsTransaction, OptionalLong nextProducerId, List<
      * @param kept   the state of the kept log
      */
     static Corrections of(Analysis before, ClusterState kept, boolean openTransaction, long now) throws RecoveryRefused {
-        long seen = Stream.concat(Stream.of(kept), before.end().stream()).flatMap(state -> state.entities(Kind.CLUSTER))
-            .mapToLong(cluster -> cluster.value("nextProducerId") instanceof Value.Number next ? next.number() : 0).max()
+        long seen = Stream.concat(Stream.of(kept), before.end().stream()).mapToLong(RepairRecords::nextProducerId).max()
             .orElse(0);
         // The clock keeps a second recovery from the same log clear of the first one.
         long next = Math.max(seen + PRODUCER_ID_MARGIN, now * PRODUCER_IDS_PER_MILLISECOND);
-        return new Corrections(openTransaction, OptionalLong.of(next), raises(before, kept));
+        return new Corrections(openTransaction, OptionalLong.of(next), raises(before, kept), List.of());
+    }
+
+    Corrections with(List<byte[]> records) {
+        return new Corrections(abortsTransaction, nextProducerId, raises, records.stream().map(ByteBuffer::wrap).toList());
     }
 
     private static List<Raise> raises(Analysis before, ClusterState kept) throws RecoveryRefused {
@@ -93,8 +99,9 @@ record Corrections(boolean abortsTransaction, OptionalLong nextProducerId, List<
             records.addAll(Collections.nCopies(raise.times(),
                 BatchEncoder.leaderChange(raise.topic(), raise.partition(), raise.leader())));
         }
+        repair.forEach(record -> records.add(record.array()));
         // Later audits know the epoch of a recovery by this last record.
-        nextProducerId.ifPresent(next -> records.add(BatchEncoder.producerIds(next)));
+        nextProducerId.ifPresent(next -> records.add(BatchEncoder.producerIds(-1, next)));
         return records;
     }
 }

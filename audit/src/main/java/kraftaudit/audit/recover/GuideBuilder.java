@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.diagnosis.Plan;
@@ -37,6 +38,10 @@ final class GuideBuilder {
 
     List<PlanStep> steps() {
         return plan.steps();
+    }
+
+    List<Attachment> files() {
+        return plan.files();
     }
 
     String script() {
@@ -132,8 +137,7 @@ final class GuideBuilder {
             + "start from their old logs. After that, copy all nodes and run `recover` again with `--from` an old controller. "
             + "The first command stops a node and checks that it has taken no messages; go on only if it has passed on every "
             + "node (ACCEPT_LOSS=yes skips the check). Before the last one,"
-            + " give each node its old settings, which are in OLD, and begin with the controllers. "
-            + "Replicas that the plan replaced stay as they are."),
+            + " give each node its old settings, which are in OLD, and begin with the controllers."),
             part(Kind.COMMANDS, actions.back().keySet().stream().map(Script::ofRecovery).toList()));
     }
 

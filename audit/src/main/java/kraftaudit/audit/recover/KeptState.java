@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;

@@ -11,6 +11,7 @@ import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovery;
+import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;

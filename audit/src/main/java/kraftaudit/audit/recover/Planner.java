@@ -19,14 +19,18 @@ import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.diagnosis.Obstacles;
+import kraftaudit.audit.diagnosis.Repairs;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Source;
+import kraftaudit.audit.repair.KeptLog;
+import kraftaudit.audit.repair.RepairRecords;
+import kraftaudit.audit.repair.SeenLimits;
 import kraftaudit.audit.rules.CheckpointWords;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
@@ -34,14 +38,12 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
-import kraftaudit.replay.copy.Transaction;
 import kraftaudit.replay.crash.AssumedRecovery;
+import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.state.CheckpointCheck;
 
 /** Makes the plan for bringing back a quorum. Reads; never writes. */
 public final class Planner {
-    /** How many elections a node that nobody copied may have seen. */
-    private static final int EPOCH_MARGIN = 1000;
     /**
      * The most NoOp records to add, which take 240 MB. A node that is further ahead, or claims so in a damaged file, has to fetch
      * the log again in any case.
@@ -131,7 +133,8 @@ public final class Planner {
         boolean wasDynamic = kraftVersion(end) > 0;
         boolean dynamic = wasDynamic || request.dynamic();
         Source source = new Source(copy.id().name(), request.from().isPresent(), kept.lastEpoch(), end, ranked.brokenAt(),
-            openFrom(end), kept.timestamp(), kept.files(),
+            KeptLog.openTransaction(copy, end), kept.timestamp(),
+            kept.files().stream().map(part -> new RecoveryPlan.KeptFile(part.file(), part.length())).toList(),
             CheckpointWords.ofNewestResult(checkpoints.stream()
                 .filter(one -> one.withLog().checkpoint().id().endOffset() <= end).toList(), copy.id().name()));
         Analysis before = whole.analysis(cluster);
@@ -140,9 +143,13 @@ public final class Planner {
         Corrections corrections = Corrections.of(before, state.state(), source.openFrom().isPresent(), request.now());
         // Leader epochs on the disks can show that the metadata has gone back already.
         boolean wentBack = !loss.none() || !corrections.raises().isEmpty();
-        corrections = wentBack ? corrections : Corrections.NONE;
         Analysis after = before.after(new AssumedRecovery(state.state(),
             voters.stream().map(voter -> voter.voter().id()).toList(), wentBack));
+        Obstacles found = Preparation.obstacles(whole, after);
+        Repairs repairs = Repairs.of(after, found.actions());
+        RepairBatch batch = repairs.repair().batch();
+        corrections = wentBack || !batch.isEmpty() ? corrections.with(RepairRecords.of(batch, Nodes.model(after)))
+            : Corrections.NONE;
         if (end > Long.MAX_VALUE - 2 - corrections.records().size()) {
             throw RecoveryRefused.input(copy.id().name() + " ends at offset " + end + ", which leaves no room for more records; "
                 + "leave out this copy if it is damaged");
@@ -151,15 +158,11 @@ public final class Planner {
         Nodes nodes = Nodes.of(after);
         boolean isNeeded = wentBack || !recovery.majorityHere() || dynamic != wasDynamic
             || voters.stream().anyMatch(voter -> voter.moved() && !voter.fresh());
-        List<Integer> elsewhere = before.neighbours().stream()
-            .filter(other -> !Collections.disjoint(other.cluster().clusterIds(), before.cluster().clusterIds()))
-            .flatMap(other -> other.nodes().stream()).filter(NodeCopy::hasFolders).map(NodeCopy::id).toList();
-        Map<Boolean, List<Integer>> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
-            .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty())
-            .collect(Collectors.partitioningBy(elsewhere::contains));
-        Preparation preparation = new Preparation(Preparation.obstacles(whole, after), corrections,
+        List<Integer> unexamined = nodes.brokers().stream().filter(id -> !nodes.examined().contains(id))
+            .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
+        Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), repairs.actions()), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
-            unexamined.get(false), unexamined.get(true), isNeeded);
+            unexamined, isNeeded, Nodes.model(after).cluster(), batch);
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,
@@ -204,7 +207,7 @@ public final class Planner {
     }
 
     private Addition addition(boolean dynamic, boolean withVersion, long end, SeenLimits seen) throws RecoveryRefused {
-        if (seen.epoch() > Integer.MAX_VALUE - 2 * EPOCH_MARGIN) {
+        if (seen.epoch() > Integer.MAX_VALUE - 2 * SeenLimits.EPOCH_MARGIN) {
             throw RecoveryRefused.input("a copy has epoch " + seen.epoch()
                 + ", and the new quorum needs a higher one than Kafka can count; leave out the copy with that epoch if it is "
                 + "damaged");
@@ -212,8 +215,8 @@ public final class Planner {
         long most = Math.min(MOST_NO_OPS, Long.MAX_VALUE - end - 2);
         long ahead = seen.end() > end ? Math.min(MOST_NO_OPS, seen.end() - end) : 0;
         long noOps = Math.min(most, ahead + request.margin());
-        return new Addition(seen.epoch() + EPOCH_MARGIN, seen.epoch(), seen.end(), end, dynamic ? end + noOps : end, withVersion,
-            request.now());
+        return new Addition(seen.epoch() + SeenLimits.EPOCH_MARGIN, seen.epoch(), seen.end(), end, dynamic ? end + noOps : end,
+            withVersion, request.now());
     }
 
     // ---- what was in force at the end of the kept log ----
@@ -227,13 +230,6 @@ public final class Planner {
         return states().flatMap(state -> Stream.ofNullable(state.features().get(LogState.METADATA_VERSION)))
             .map(steps -> steps.at(end - 1))
             .filter(Step::known).findFirst().flatMap(Step::value).map(OptionalInt::of).orElse(OptionalInt.empty());
-    }
-
-    private OptionalLong openFrom(long end) {
-        return copy.state().transactions().stream().filter(transaction -> transaction.begin().at().offset() < end)
-            .filter(transaction -> transaction.end().map(at -> at.offset() >= end)
-                .orElse(transaction.outcome() == Transaction.Outcome.OPEN_AT_LOG_END))
-            .mapToLong(transaction -> transaction.begin().at().offset()).findFirst();
     }
 
     /** The copy's own state, then that of its branches, which may know more. */

@@ -8,11 +8,15 @@ import java.util.TreeMap;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Outcome;
+import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.state.Kind;
 
 /**
@@ -21,20 +25,27 @@ import kraftaudit.replay.state.Kind;
  * @param topicNames   by topic id, of all topics that any copy has
  * @param addresses    host and port of the former controllers, as far as they are known
  * @param notExamined  the brokers whose partition folders were not copied
- * @param notCompared  the brokers whose partition folders lie with a metadata log of another history
  * @param isNeeded     false if the copies show nothing that keeps the old quorum from electing a leader
+ * @param cluster      what the gate applies the plan to
+ * @param repair       the part of the corrections that lets only complete replicas lead
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
-    SortedMap<Integer, String> addresses, List<Integer> notExamined, List<Integer> notCompared, boolean isNeeded) {
+    SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded,
+    ClusterAtEnd cluster, RepairBatch repair) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        List.of(), true);
+        true, ClusterAtEnd.UNKNOWN, RepairBatch.NONE);
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {
         CaptureInput recovered = new CaptureInput(whole.capture(), List.of(after.cluster()), whole.profile(), whole.schemas(),
             whole.files(), List.of(after), whole.textLogs());
         AuditReport report = Audit.audit(Rules.ALL.stream().filter(Obstacles::outlastsRecovery).toList(), recovered);
+        for (RuleOutcome result : report.clusters().get(0).outcomes()) {
+            if (result.outcome() instanceof Outcome.Undecided undecided && undecided.defect()) {
+                throw new IllegalStateException("no plan was made, because " + undecided.why());
+            }
+        }
         return Obstacles.of(report, report.clusters().get(0));
     }
 

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
@@ -22,6 +23,7 @@ import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.KeptFile;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
+import kraftaudit.audit.repair.BatchEncoder;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
@@ -81,7 +83,11 @@ public final class RecoveredFolders {
         }
         file("topic-names", text(plan.preparation().topicNames().entrySet().stream()
             .map(topic -> topic.getKey() + " " + topic.getValue() + "\n").collect(Collectors.joining())));
-        file(Script.NAME, text(new GuideBuilder(plan).script()));
+        GuideBuilder guide = new GuideBuilder(plan);
+        file(Script.NAME, text(guide.script()));
+        for (Attachment needed : guide.files()) {
+            file(needed.name(), needed::writeTo);
+        }
         file("PLAN.md", text(PlanText.markdown(plan)));
         file("manifest.json", text(Json.write(manifest(source))));
         for (NewVoter voter : plan.voters()) {
@@ -159,14 +165,9 @@ public final class RecoveredFolders {
     }
 
     private static List<byte[]> correctionBatches(RecoveryPlan plan) {
-        List<byte[]> records = plan.preparation().corrections().records();
-        List<byte[]> batches = new ArrayList<>();
-        for (int i = 0; i < records.size(); i += NO_OPS_IN_BATCH) {
-            batches.add(BatchEncoder.data(plan.source().endOffset() + i,
-                records.subList(i, Math.min(records.size(), i + NO_OPS_IN_BATCH)), plan.addition().epoch(),
-                plan.addition().timestamp()));
-        }
-        return batches;
+        return BatchEncoder.batches(plan.source().endOffset(), plan.preparation().corrections().records(), plan.addition()
+            .epoch(),
+            plan.addition().timestamp());
     }
 
     /** Bytes of all segments and checkpoints that each voter gets. */

@@ -1,6 +1,7 @@
 package kraftaudit.audit.recover;
 
 import java.util.ArrayList;
+import kraftaudit.replay.crash.Step;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ final class RecoveryActions {
         }
         rejoin();
         grow();
-        return Plan.of(nodes, actions, recovery.clusterId(), "", 1);
+        return Plan.of(nodes, recovery.preparation().cluster(), actions, recovery.clusterId(), "", 1);
     }
 
     /** The steps of going back, by their names. */
@@ -74,16 +75,11 @@ final class RecoveryActions {
 
     private void prepare() {
         List<Integer> notExamined = recovery.preparation().notExamined();
-        if (!recovery.loss().none() && !notExamined.isEmpty()) {
+        // If other brokers were examined, the repair holds the start until these are too.
+        if (!recovery.loss().none() && !notExamined.isEmpty() && recovery.preparation().cluster().partitions().isEmpty()) {
             actions.add(Action.of(Type.CHECK, notExamined, "Copy the whole log directories too, and run `recover` again. Without "
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
-        }
-        List<Integer> notCompared = recovery.preparation().notCompared();
-        if (!recovery.loss().none() && !notCompared.isEmpty()) {
-            actions.add(Action.of(Type.CHECK, notCompared, "Keep the copy of the log directories until you have checked the "
-                + "topics. Their metadata log belongs to another history, so the replicas there were not compared with the "
-                + "others. If one that is behind leads, the others discard their newest messages."));
         }
         actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Put a copy of the folder that `recover --output` wrote at "
             + "RECOVERED, and set the variables above. Its script deletes nothing, and `--dry-run` before the number of a step "
@@ -105,7 +101,9 @@ final class RecoveryActions {
             text += " Without a leader, a broker needs five minutes to stop. `kill -9` loses nothing, but the next start is "
                 + "slower.";
         }
-        actions.add(Action.of(Type.SHUT_DOWN, ids, text).with(tasks.stop(ids)));
+        actions.add(Action.of(Type.SHUT_DOWN, ids, text).with(tasks.stop(ids)
+            // The new voters cannot start on the recovered metadata before they have it.
+            .causing(voters.stream().<Step>map(Step.Block::new).toList())));
     }
 
     private void setUpVoter(NewVoter voter) {
@@ -120,7 +118,8 @@ final class RecoveryActions {
         }
         actions.add(new Action(Type.CHANGE_SETTING, List.of(id), text, settings(voter), List.of()));
         actions.add(Action.of(Type.PLACE_RECOVERED_LOG, List.of(id), "Put the new metadata log in place. The old one is moved "
-            + "to OLD.").with(tasks.place(voter)));
+            + "to OLD.")
+            .with(tasks.place(voter).causing(List.of(new Step.Install(id, recovery.preparation().repair())))));
     }
 
     private String quorumAdvice() {

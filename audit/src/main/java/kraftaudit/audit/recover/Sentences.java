@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.analysis.Urgency;
@@ -109,7 +110,8 @@ public final class Sentences {
         String harmless = loss.changes().isEmpty() ? " The copies show no difference in the metadata." : "";
         if (loss.conflict()) {
             lines.add("""
-                LOST: the copies have two histories that were both committed, so the quorum was split, a controller was restored from an older
+                LOST: the copies have two histories that were both committed, so the quorum was split,
+                    a controller was restored from an older
                 disk, or files were edited.
                 Whatever you start from, the other history is lost; `kraft-audit compare` shows both.""" + harmless);
         }
@@ -149,8 +151,11 @@ public final class Sentences {
 
     /** What the loss means for the partitions on the brokers, a paragraph each. */
     static List<String> consequences(RecoveryPlan plan) {
+        int repaired = plan.preparation().repair().elections().size();
+        List<String> repair = repaired == 0 ? List.of() : List.of("The new log lets only the complete replicas of "
+            + English.count(repaired, "partition") + " lead, and switches unclean leader election off for their topics.");
         if (plan.loss().none()) {
-            return List.of();
+            return repair;
         }
         Corrections corrections = plan.preparation().corrections();
         String raised = corrections.raises().isEmpty() ? ""
@@ -158,9 +163,10 @@ public final class Sentences {
                 + " above those on the disks.";
         String skipped = corrections.nextProducerId().isEmpty() ? ""
             : " The new log skips all producer ids that the old quorum can have handed out." + raised;
-        return List.of("Settings go back too: if a lost change raised a retention limit, brokers delete by the old one. A broker "
+        return Stream.concat(Stream.of("Settings go back too: if a lost change raised a retention limit, brokers delete by the "
+            + "old one. A broker "
             + "renames the folders of lost topics to `*-stray`; up to Kafka " + Behaviour.DELETES_STRAY_FOLDERS.last()
-            + " it deletes them." + skipped);
+            + " it deletes them." + skipped), repair.stream()).toList();
     }
 
     /** What stands before all else, a paragraph each: that no recovery is needed, and what a start would destroy. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
@@ -58,6 +59,10 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
             seen.contains(CopyNotes.Kafka.RUNNING) || outdated || !stopped && !down, whole || blank, blank);
     }
 
+    BrokerCopy standingStill() {
+        return new BrokerCopy(node, id, phase, metadataEnd, false, whole, blank);
+    }
+
     /** Whether all that was copied of it are empty directories, as on new disks that nobody has formatted yet. */
     public boolean isUnformatted() {
         return node.disks().stream().allMatch(disk -> disk.scan().isEmpty() && disk.files().isEmpty());
@@ -67,6 +72,11 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
     public static Optional<CopyHistory> history(NodeCopy node, CaptureHistory cluster) {
         return node.disks().get(0).scan().flatMap(scan -> cluster.copies().stream().filter(copy -> copy.scan() == scan)
             .findFirst());
+    }
+
+    /** Whether a repair that was begun keeps the node of a copy from starting. */
+    public static boolean isBlocked(CopyHistory copy) {
+        return copy.scan().directory().files().stream().anyMatch(file -> file.ownName().equals(MetadataRepair.BLOCK));
     }
 
     /** Whether the metadata shows the broker alive after the end of its copy. */

@@ -92,6 +92,10 @@ public final class CapturedNodes {
             .orElse(clusters.get(0));
     }
 
+    TextLogs textLogs(CaptureHistory cluster) {
+        return textLogs.apply(cluster);
+    }
+
     /** The settings that each node printed last. */
     private synchronized Map<Integer, ServerSettings> printed(CaptureHistory cluster) {
         return printed.computeIfAbsent(cluster, any -> {
@@ -173,6 +177,17 @@ public final class CapturedNodes {
             .thenComparing(node -> node.disks().get(0).label());
         return byId.entrySet().stream().flatMap(same -> same.getKey() < 0 ? same.getValue().stream()
             : Stream.of(Collections.max(same.getValue(), age))).toList();
+    }
+
+    /** The same, and the brokers whose metadata log belongs to another history of that cluster. A recovery takes them along. */
+    public List<NodeCopy> withOtherHistories(CaptureHistory cluster) {
+        Map<Integer, NodeCopy> byId = new TreeMap<>();
+        clusters.stream().filter(other -> other != cluster && !Collections.disjoint(other.clusterIds(), cluster.clusterIds()))
+            .flatMap(other -> newest(other).stream()).filter(node -> node.hasFolders() && node.id() >= 0)
+            .forEach(node -> byId.put(node.id(), node));
+        List<NodeCopy> own = newest(cluster);
+        own.forEach(node -> byId.remove(node.id()));
+        return Stream.concat(own.stream(), byId.values().stream()).toList();
     }
 
     /** Settings that belong to no copy. Among several clusters nobody knows whose they are. */

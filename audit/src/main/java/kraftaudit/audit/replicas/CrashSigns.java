@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.node.Disk;
-import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.Liveness;
@@ -26,51 +27,77 @@ final class CrashSigns {
     private static final long SAME_MOMENT_MS = 2_500;
     /** A broker that sends no heartbeat is fenced within its session timeout: 9 s by default, 18 s with Strimzi. */
     private static final long SESSION_MS = 30_000;
+    /** Only voters sync the metadata log. Linux writes a broker's back after 30 seconds, every 5 seconds. */
+    private static final long UNSYNCED_MS = 35_000;
 
     private final CaptureHistory cluster;
-    private final Optional<ClusterState> state;
-    private final BiPredicate<BrokerCopy, PartitionFolder> lostTail;
+    private final Predicate<BrokerCopy> lostWrites;
     private final List<BrokerCopy> nodes;
+    private final List<Integer> voters;
     private final long endTime;
     private final Map<Integer, Entity> registrations = new HashMap<>();
+    private final Map<Integer, Boolean> signs = new HashMap<>();
+    private final Map<Integer, Liveness> all = new TreeMap<>();
 
-    private CrashSigns(CaptureHistory cluster, Optional<ClusterState> state,
-        BiPredicate<BrokerCopy, PartitionFolder> lostTail, List<BrokerCopy> nodes) {
+    /**
+     * @param startedAfter whether the text log of a node shows a start after a time
+     * @param allStopped   whether even the brokers that were not copied count as stopped
+     */
+    CrashSigns(CaptureHistory cluster, Optional<ClusterState> state, Predicate<BrokerCopy> lostWrites, List<BrokerCopy> nodes,
+        BiPredicate<Integer, Long> startedAfter, boolean allStopped) {
         this.cluster = cluster;
-        this.state = state;
-        this.lostTail = lostTail;
+        this.lostWrites = lostWrites;
         this.nodes = nodes;
+        voters = cluster.main().flatMap(main -> main.spans().stream().reduce((first, last) -> last)).flatMap(VoterSpan::voters)
+            .map(set -> List.copyOf(set.ids())).orElse(List.of());
         endTime = nodes.stream().mapToLong(node -> node.node().lastTime()).max().orElse(-1);
         state.ifPresent(end -> end.entities(Kind.BROKER).forEach(broker -> registrations.put(broker.nodeId(), broker)));
-    }
-
-    /** For every copied node and every registered broker. */
-    static Map<Integer, Liveness> of(CaptureHistory cluster, Optional<ClusterState> state,
-        BiPredicate<BrokerCopy, PartitionFolder> lostTail, List<BrokerCopy> nodes) {
-        return new CrashSigns(cluster, state, lostTail, nodes).all();
-    }
-
-    private Map<Integer, Liveness> all() {
-        Map<Integer, Liveness> all = new TreeMap<>();
         nodes.forEach(node -> all.put(node.id(), ofCopy(node)));
-        boolean crashAtEnd = nodes.stream().anyMatch(node -> node.phase() == Broker.Phase.ONLINE && endsWithLog(node)
-            && all.get(node.id()).mayHaveLostWrites());
-        boolean anyRuns = all.containsValue(Liveness.RUNNING);
+        boolean crashAtEnd = !isNamedAsRunning() && nodes.stream().anyMatch(node -> node.phase() == Broker.Phase.ONLINE
+            && endsWithLog(node) && all.get(node.id()).mayHaveLostWrites());
         for (BrokerCopy node : nodes) {
-            if (crashAtEnd && all.get(node.id()) == Liveness.UNKNOWN && endsWithLog(node) && !isNamedAsRunning()) {
+            if (crashAtEnd && all.get(node.id()) == Liveness.UNKNOWN && endsWithLog(node)) {
                 all.put(node.id(), Liveness.ENDS_WITH_CRASH);
             }
         }
+        boolean quorumIsDown = 2 * voters.stream().filter(id -> liveness(id).mayBeDown()).count() > voters.size();
+        for (BrokerCopy node : nodes) {
+            boolean waits = !all.get(node.id()).mayBeDown() && (quorumIsDown || hasNoQuorum(node));
+            boolean endsWithCrash = crashAtEnd && endsWithLog(node);
+            if (waits && (endsWithCrash || startedAfter.test(node.id(), endTime) || hasLostWrites(node))) {
+                all.put(node.id(), Liveness.WAITING);
+            }
+        }
+        boolean othersCrashed = !all.containsValue(Liveness.RUNNING) && (crashAtEnd || haveAllControllersStopped());
         registrations.forEach((id, broker) -> all.computeIfAbsent(id, key -> switch (Broker.of(state.get(), broker).phase()) {
             case SHUT_DOWN -> Liveness.STOPPED_CLEANLY;
             case FENCED -> Liveness.STOPPED;
-            default -> ofUncopied(id, crashAtEnd && !anyRuns && !isNamedAsRunning());
+            default -> ofUncopied(id, allStopped, othersCrashed);
         }));
-        return all;
     }
 
-    private Liveness ofUncopied(int id, boolean othersCrashed) {
-        if (cluster.options().stoppedNodes().contains(id)) {
+    Liveness liveness(int node) {
+        return all.getOrDefault(node, cluster.options().stoppedNodes().contains(node) ? Liveness.STOPPED : Liveness.UNKNOWN);
+    }
+
+    /** Empty if a node is known to run, or the controllers were copied one after the other while they did. */
+    List<Integer> perhapsCrashed() {
+        List<BrokerCopy> unknown = nodes.stream().filter(node -> all.get(node.id()) == Liveness.UNKNOWN).toList();
+        boolean live = isNamedAsRunning() || all.containsValue(Liveness.RUNNING) || !unknown.stream().allMatch(this::endsWithLog);
+        return live || unknown.stream().filter(node -> node.node().hasFolders()).count() < 2 ? List.of()
+            : unknown.stream().map(BrokerCopy::id).toList();
+    }
+
+    /** With the quorum gone, nobody would have fenced a broker that died with it. */
+    private boolean haveAllControllersStopped() {
+        return !isNamedAsRunning() && nodes.stream().anyMatch(node -> node.node().hasFolders()
+            && node.phase() == Broker.Phase.ONLINE && all.get(node.id()).mayHaveLostWrites())
+            && nodes.stream().filter(this::votes).allMatch(node -> all.get(node.id()).mayBeDown())
+            && nodes.stream().anyMatch(this::votes);
+    }
+
+    private Liveness ofUncopied(int id, boolean allStopped, boolean othersCrashed) {
+        if (allStopped || cluster.options().stoppedNodes().contains(id)) {
             return Liveness.STOPPED;
         }
         return othersCrashed ? Liveness.ENDS_WITH_CRASH : Liveness.UNKNOWN;
@@ -81,29 +108,50 @@ final class CrashSigns {
         return !cluster.options().stoppedNodes().isEmpty();
     }
 
+    private boolean votes(BrokerCopy node) {
+        return !registrations.containsKey(node.id()) || voters.contains(node.id());
+    }
+
+    private long unsynced(BrokerCopy node) {
+        return votes(node) ? 0 : UNSYNCED_MS;
+    }
+
     private boolean endsWithLog(BrokerCopy node) {
-        return endTime - node.node().lastTime() <= SAME_MOMENT_MS;
+        return endTime - node.node().lastTime() <= SAME_MOMENT_MS + unsynced(node);
+    }
+
+    /** Whether the metadata log had been standing still for long when {@code collect} ran on the node. */
+    private boolean hasNoQuorum(BrokerCopy node) {
+        return node.node().disks().stream().flatMap(disk -> disk.notes().stream())
+            .anyMatch(notes -> notes.from().toEpochMilli() - endTime > SESSION_MS);
+    }
+
+    /** Kafka counts a shutdown as clean only if every log directory says so. */
+    private static boolean stoppedCleanly(BrokerCopy node) {
+        return node.node().disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
+            .filter(disk -> !node.node().isOutsideLogDirs(disk)).allMatch(Disk::stoppedInOrder);
     }
 
     private Liveness ofCopy(BrokerCopy node) {
         List<CopyNotes.Kafka> seen = node.node().disks().stream().flatMap(disk -> disk.notes().stream())
             .map(CopyNotes::kafka).toList();
-        boolean clean = node.node().disks().stream().anyMatch(Disk::stoppedInOrder);
-        boolean said = cluster.options().wasStopped(node.id()) || seen.contains(CopyNotes.Kafka.STOPPED);
+        boolean marked = node.node().disks().stream().anyMatch(Disk::stoppedInOrder);
+        boolean said = cluster.options().wasStopped(node.id()) || seen.contains(CopyNotes.Kafka.STOPPED)
+            || BrokerCopy.history(node.node(), cluster).filter(BrokerCopy::isBlocked).isPresent();
         boolean fenced = node.phase() == Broker.Phase.FENCED || node.phase() == Broker.Phase.SHUT_DOWN;
         if (seen.contains(CopyNotes.Kafka.RUNNING)) {
             return Liveness.RUNNING;
         }
-        if (ranOn(node, clean || said)) {
-            return fenced || said && !clean || othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
+        if (ranOn(node, marked || said)) {
+            return fenced || said && !marked || othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
         }
-        if (clean) {
-            return Liveness.STOPPED_CLEANLY;
+        if (marked) {
+            return stoppedCleanly(node) ? Liveness.STOPPED_CLEANLY : Liveness.STOPPED;
         }
-        if (said || fenced || node.blank()) {
+        if (said || fenced || node.blank() || node.isUnformatted() && node.phase() != Broker.Phase.UNREGISTERED) {
             return Liveness.STOPPED;
         }
-        boolean outlived = node.metadataEnd() > 0 && endTime - node.node().lastTime() > SESSION_MS;
+        boolean outlived = node.metadataEnd() > 0 && endTime - node.node().lastTime() > SESSION_MS + unsynced(node);
         if (outlived && node.phase() == Broker.Phase.ONLINE && isSameLeaderSince(node)) {
             return othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
         }
@@ -111,13 +159,13 @@ final class CrashSigns {
             // The others would have fenced it, had it died long before them. It may have taken messages until the end.
             return Liveness.OLDER_DISK;
         }
-        return hasLostTail(node) && !isNamedAsRunning() ? Liveness.LOST_TAIL : Liveness.UNKNOWN;
+        return !isNamedAsRunning() && hasLostWrites(node) ? Liveness.LOST_TAIL : Liveness.UNKNOWN;
     }
 
     /** Two nodes that end at the same moment were not copied one after the other while they ran. */
     private boolean othersCrashed(BrokerCopy node) {
         List<BrokerCopy> last = nodes.stream().filter(other -> other != node && endsWithLog(other)).toList();
-        return last.size() > 1 && last.stream().anyMatch(other -> other.phase() == Broker.Phase.ONLINE && hasLostTail(other));
+        return last.size() > 1 && last.stream().anyMatch(other -> other.phase() == Broker.Phase.ONLINE && hasLostWrites(other));
     }
 
     private boolean ranOn(BrokerCopy node, boolean stopped) {
@@ -132,8 +180,7 @@ final class CrashSigns {
             .equals(cluster.main().map(main -> main.held().lastEpoch()));
     }
 
-    private boolean hasLostTail(BrokerCopy node) {
-        return node.node().disks().stream().flatMap(disk -> disk.contents().folders().stream())
-            .anyMatch(folder -> lostTail.test(node, folder));
+    private boolean hasLostWrites(BrokerCopy node) {
+        return signs.computeIfAbsent(node.id(), id -> lostWrites.test(node));
     }
 }

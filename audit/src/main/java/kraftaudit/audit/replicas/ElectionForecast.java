@@ -8,13 +8,13 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Forecast;
 import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.Restart;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
@@ -25,8 +25,8 @@ import kraftaudit.replay.state.Value;
 final class ElectionForecast {
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
-    /** The highest metadata.version of Kafka 3.7. Up to 3.8.0, KRaft never elects an unclean leader by itself. */
-    private static final int IGNORES_UNCLEAN = 19;
+    /** The highest metadata.version of Kafka 3.8. Up to that release, KRaft never elects an unclean leader by itself. */
+    private static final int IGNORES_UNCLEAN = 20;
 
     private final ClusterState state;
     private final List<ServerSettings> controllers;
@@ -34,8 +34,7 @@ final class ElectionForecast {
     private final Map<Integer, Broker.Phase> phases = new HashMap<>();
     private final boolean elr;
     private final boolean ignoresUnclean;
-    /** Most partitions share their replicas and settings with many others. */
-    private final Map<List<Object>, SortedSet<Integer>> known = new HashMap<>();
+    private final Forecast forecast = new Forecast(this::node);
     /** By the name of the topic and the number of replicas. */
     private final Map<Map.Entry<String, Integer>, Leadership.Rules> rulesByTopic = new HashMap<>();
 
@@ -51,32 +50,20 @@ final class ElectionForecast {
         ignoresUnclean = newestLevel.orElse(Integer.MAX_VALUE) <= IGNORES_UNCLEAN;
     }
 
-    boolean isDown(int broker) {
-        return liveness.apply(broker).mayBeDown();
-    }
-
-    /** @param absent brokers that are not started; see {@link Restart#possibleLeaders} */
-    synchronized SortedSet<Integer> leaders(Entity partition, Set<Integer> absent) {
+    synchronized Leadership leadership(Entity partition) {
         Leadership.Rules rules = rulesByTopic.computeIfAbsent(
             Map.entry(partition.topic().name(), partition.partitionState().replicas().count()), key -> rules(partition));
-        Leadership leadership = Leadership.of(state.certain(partition), rules);
-        return known.computeIfAbsent(List.of(leadership, absent), key -> leaders(leadership, absent));
+        return Leadership.of(state.certain(partition), rules);
     }
 
-    private SortedSet<Integer> leaders(Leadership leadership, Set<Integer> absent) {
-        Map<Integer, Restart.Stage> stages = new HashMap<>();
-        leadership.replicas().forEach(id -> stages.put(id, stage(id)));
-        Set<Integer> clean = leadership.replicas().stream().filter(id -> liveness.apply(id) == Liveness.STOPPED_CLEANLY)
-            .collect(Collectors.toSet());
-        return new Restart(leadership, stages, clean).possibleLeaders(absent);
+    /** @param absent brokers that are not started */
+    SortedSet<Integer> leaders(Entity partition, Set<Integer> absent) {
+        return forecast.leaders(leadership(partition), broker -> !absent.contains(broker));
     }
 
-    private Restart.Stage stage(int broker) {
+    private ClusterAtEnd.Node node(int broker) {
         boolean unfenced = phases.get(broker) == Broker.Phase.ONLINE || phases.get(broker) == Broker.Phase.UNKNOWN;
-        if (isDown(broker)) {
-            return unfenced ? Restart.Stage.UNNOTICED : Restart.Stage.FENCED;
-        }
-        return unfenced ? Restart.Stage.SERVING : Restart.Stage.FENCED;
+        return new ClusterAtEnd.Node(broker, liveness.apply(broker).process(), unfenced, ClusterAtEnd.MetadataLog.UNFIT);
     }
 
     private Leadership.Rules rules(Entity partition) {

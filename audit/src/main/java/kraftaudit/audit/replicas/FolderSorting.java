@@ -33,7 +33,8 @@ final class FolderSorting {
     FolderSorting(BrokerCopy broker, Metadata metadata) {
         this.broker = broker;
         this.metadata = metadata;
-        outside = broker.node().disks().stream().filter(broker.node()::isOutsideLogDirs).toList();
+        outside = broker.node().disks().stream()
+            .filter(disk -> broker.node().isOutsideLogDirs(disk) || isOnlyForMetadata(disk)).toList();
         Set<String> here = new HashSet<>();
         for (Disk disk : broker.node().disks()) {
             for (PartitionFolder folder : disk.contents().folders()) {
@@ -58,6 +59,14 @@ final class FolderSorting {
                 picked.add(disk);
             }
         }
+    }
+
+    /** Kafka loads no partition from a metadata.log.dir that is not also in log.dirs. */
+    private boolean isOnlyForMetadata(Disk disk) {
+        return disk.hasFolders() && broker.node().settings().filter(settings -> settings.has("metadata.log.dir"))
+            .filter(settings -> broker.node().path(disk).filter(path -> settings.directories().indexOf(path) == 0
+                && settings.list(settings.has("log.dirs") ? "log.dirs" : "log.dir").stream()
+                    .noneMatch(data -> data.equals(path) || data.equals(path + "/"))).isPresent()).isPresent();
     }
 
     BrokerCopy broker() {
@@ -89,7 +98,7 @@ final class FolderSorting {
 
     private Why ofStopped(Disk disk, PartitionFolder folder) {
         FolderName.Mark mark = folder.name().mark();
-        if (outside.contains(disk) && names.containsKey(key(folder, FolderName.Mark.NONE))) {
+        if (isOnlyForMetadata(disk) || outside.contains(disk) && names.containsKey(key(folder, FolderName.Mark.NONE))) {
             return Why.NOT_IN_LOG_DIRS;
         } else if (folder.has(PartitionFolder.Flaw.Type.MALFORMED)) {
             return Why.MALFORMED_FILE;

@@ -74,6 +74,10 @@ final class Metadata {
             && retention.orElse("0").matches("[0-9]{1,12}");
     }
 
+    boolean isCompacted(Entity partition, NodeCopy node) {
+        return setting(partition, "cleanup.policy", "log.cleanup.policy", node).orElse("delete").contains("compact");
+    }
+
     private Optional<String> setting(Entity partition, String ofTopic, String ofBroker, NodeCopy node) {
         ClusterState end = state.orElseThrow();
         return Stream.of(end.setting(ConfigResource.topic(partition.topic().name()), ofTopic),

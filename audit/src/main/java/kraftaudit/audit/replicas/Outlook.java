@@ -52,8 +52,7 @@ public record Outlook(String name, Optional<Entity> partition, List<Replica> rep
         boolean bySize = read.stream().anyMatch(replica -> !replica.log().exact())
             && read.stream().allMatch(one -> read.stream().allMatch(one::isComparableTo));
         Comparator<Replica> byContent = bySize ? Comparator.comparingLong(Replica::tailLength)
-            : Comparator.comparingInt((Replica replica) -> replica.log().lastEpoch())
-                .thenComparingLong(replica -> replica.log().end());
+            : Comparator.comparingInt(Replica::reachedEpoch).thenComparingLong(Replica::reach);
         return read.stream().max(byContent.thenComparing(Replica::isServed).thenComparing(replica -> replica.broker() == leader)
             .thenComparing(replica -> candidates().contains(replica.broker())));
     }

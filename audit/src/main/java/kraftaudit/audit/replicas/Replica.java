@@ -59,6 +59,19 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
         return epochs().isEmpty() ? -1 : epochs().get(epochs().size() - 1).epoch();
     }
 
+    /** The epoch of its last batch. Retention can empty a log, and then only its checkpoint file has one. */
+    int reachedEpoch() {
+        return log().hasRecords() || log().end() == 0 ? log().lastEpoch() : lastNotedEpoch();
+    }
+
+    /** Its end, less the offsets that a crash has taken from between its segments. */
+    long reach() {
+        if (folder.isEmpty() || disk.orElseThrow().stoppedInOrder() || folder.get().segments().size() < 2) {
+            return log().end();
+        }
+        return log().end() - disk.get().lostBetweenSegments(folder.get());
+    }
+
     long tailLength() {
         return tail().map(PartitionFolder.Tail::length).orElse(0L);
     }
@@ -83,8 +96,7 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
         if (!log().exact() || !other.log().exact()) {
             return isComparableTo(other) && tailLength() > other.tailLength();
         }
-        return log().lastEpoch() != other.log().lastEpoch() ? log().lastEpoch() > other.log().lastEpoch()
-            : log().end() > other.log().end();
+        return reachedEpoch() != other.reachedEpoch() ? reachedEpoch() > other.reachedEpoch() : reach() > other.reach();
     }
 
     /** Whether it began a later epoch at an offset that it still reaches, and where another replica has older records. */

@@ -17,11 +17,15 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Action;
@@ -29,6 +33,7 @@ import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Value;
 
 /** The partition folders of one cluster, held against its metadata. They are read at the first question. Thread-safe. */
@@ -42,13 +47,14 @@ public final class Replicas {
     private final Optional<ClusterState> state;
     private final List<Change> changes;
     private final Elections elections;
+    private final TextLogs textLogs;
     private final boolean outdated;
     private final Map<Integer, FolderSorting> brokers = new HashMap<>();
     /** By the partition, or by name and topic id if the metadata has none. */
     private Map<Object, Outlook> outlooks;
     private final Map<Object, List<Replica>> earlier = new HashMap<>();
     private Metadata metadata;
-    private Map<Integer, Liveness> liveness;
+    private CrashSigns signs;
     private ElectionForecast forecast;
 
     /** @param state empty if the cluster's topics are unknown */
@@ -60,8 +66,9 @@ public final class Replicas {
     /** @param outdated whether a recovery goes back to this state. It restarts the brokers, and any replica can be behind */
     public Replicas(CaptureHistory history, CapturedNodes captured, Optional<ClusterState> state, List<Change> changes,
         Elections elections, boolean outdated) {
-        List<NodeCopy> newest = captured.newest(history);
+        List<NodeCopy> newest = outdated ? captured.withOtherHistories(history) : captured.newest(history);
         this.outdated = outdated;
+        textLogs = captured.textLogs(history);
         cluster = outdated ? allStopped(history) : history;
         nodes = newest.stream().map(node -> BrokerCopy.of(node, cluster, state)).toList();
         older = captured.all(history).stream().filter(node -> newest.stream().noneMatch(one -> one == node)).toList();
@@ -77,7 +84,7 @@ public final class Replicas {
     }
 
     /** Whether a broker can lack acknowledged messages of partitions in which the metadata has it in sync. */
-    boolean mayBeBehind(int broker) {
+    public boolean mayBeBehind(int broker) {
         return outdated || liveness(broker).mayHaveLostWrites();
     }
 
@@ -93,15 +100,39 @@ public final class Replicas {
     /** What the files show about the process of a node. */
     @SuppressWarnings("exports")
     public Liveness liveness(int node) {
-        return liveness().getOrDefault(node, cluster.options().stoppedNodes().contains(node) ? Liveness.STOPPED
-            : Liveness.UNKNOWN);
+        return signs().liveness(node);
     }
 
-    private synchronized Map<Integer, Liveness> liveness() {
-        if (liveness == null) {
-            liveness = CrashSigns.of(cluster, state, this::showsLostTail, nodes);
+    /** The nodes whose files could be those of a crash that left no sign, or of running nodes that were copied all at once. */
+    public List<Integer> perhapsCrashed() {
+        return signs().perhapsCrashed();
+    }
+
+    private synchronized CrashSigns signs() {
+        if (signs == null) {
+            signs = new CrashSigns(cluster, state, this::showsLostWrites, nodes, this::startedAfter, outdated);
         }
-        return liveness;
+        return signs;
+    }
+
+    private boolean startedAfter(int node, long time) {
+        return textLogs.nodes().stream().filter(log -> log.nodeId().equals(OptionalInt.of(node)))
+            .flatMap(log -> log.processes().stream()).filter(KafkaProcess::startSeen).map(KafkaProcess::first)
+            .anyMatch(start -> start.utc().isPresent() && start.millis() > time);
+    }
+
+    /** Only a crash leaves sound batches behind a hole, or a gap among the segments that were not synced. */
+    private boolean showsLostWrites(BrokerCopy node) {
+        for (Disk disk : node.node().disks()) {
+            for (PartitionFolder folder : folders(disk, true)) {
+                boolean broken = folder.has(PartitionFolder.Flaw.Type.HOLE)
+                    || !disk.stoppedInOrder() && disk.lostBetweenSegments(folder) > 0;
+                if (showsLostTail(node, folder) || broken && folder.name().mark() == FolderName.Mark.NONE) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**
@@ -127,6 +158,26 @@ public final class Replicas {
      */
     public SortedSet<Integer> possibleLeaders(Entity partition, Set<Integer> absent) {
         return forecast().leaders(partition, absent);
+    }
+
+    /** Who leads a partition and who may; empty if the records that would tell are missing. */
+    @SuppressWarnings("exports")
+    public Optional<Leadership> leadership(Entity partition) {
+        PartitionState known = state.orElseThrow().certain(partition);
+        return known.leader() == PartitionState.NOT_KNOWN || known.isrCount() < 0 || known.replicaCount() <= 0 ? Optional.empty()
+            : Optional.of(forecast().leadership(partition));
+    }
+
+    /** Whether the segments of a folder are gone from the node, and not only left out of the copy. */
+    public boolean isEmptied(Replica replica) {
+        read();
+        return brokers.containsKey(replica.broker()) && brokers.get(replica.broker()).isEmptied(replica.folder().orElseThrow());
+    }
+
+    /** Whether some broker is known to compact a partition. */
+    public boolean mayBeCompacted(Entity partition) {
+        read();
+        return nodes.stream().anyMatch(node -> metadata.isCompacted(partition, node.node()));
     }
 
     private synchronized ElectionForecast forecast() {
@@ -199,11 +250,13 @@ public final class Replicas {
     }
 
     private static List<PartitionFolder> folders(Disk disk, boolean mayHaveCrashed) {
-        return mayHaveCrashed && !disk.stoppedInOrder() ? disk.contents().foldersAfterCrash() : disk.contents().folders();
+        return mayHaveCrashed && !disk.stoppedInOrder() ? disk.foldersAfterCrash() : disk.contents().folders();
     }
 
     private void load(BrokerCopy node, Map<Object, List<Replica>> found) {
-        FolderSorting sorting = new FolderSorting(node, metadata);
+        // What is said about a node that shows signs of a crash holds if it is down.
+        boolean standsStill = liveness(node.id()).mayBeDown() && liveness(node.id()) != Liveness.OLDER_DISK;
+        FolderSorting sorting = new FolderSorting(standsStill ? node.standingStill() : node, metadata);
         brokers.put(node.id(), sorting);
         for (Disk disk : node.node().disks()) {
             for (PartitionFolder folder : folders(disk, liveness(node.id()).mayHaveLostWrites())) {

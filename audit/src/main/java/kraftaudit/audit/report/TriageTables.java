@@ -10,7 +10,8 @@ import kraftaudit.audit.diagnosis.DiagnosisEntry;
 public final class TriageTables {
     private static final List<String> DIAGNOSES = List.of("cluster_id", "rank", "urgency", "summary", "cause", "rules", "nodes",
         "partitions", "evidence", "time");
-    private static final List<String> PLAN = List.of("cluster_id", "step", "action", "nodes", "text", "commands");
+    /** The header of the plan as CSV. */
+    public static final List<String> PLAN_COLUMNS = List.of("cluster_id", "step", "action", "nodes", "text", "commands");
 
     private TriageTables() {
     }
@@ -40,7 +41,7 @@ public final class TriageTables {
 
     /** @param raw whether text that looks like a formula stays as it is */
     public static String planCsv(Triage triage, boolean raw) {
-        Cells cells = new Cells(raw, PLAN);
+        Cells cells = new Cells(raw, PLAN_COLUMNS);
         triage.plan().forEach(step -> cells.text(step.clusterId()).number(step.number()).text(step.action())
             .text(list(step.nodes())).text(step.text()).text(list(step.commands())).end());
         return cells.toString();

@@ -126,27 +126,32 @@ public final class TriageText {
     public static String markdown(Answers answers, String paths) {
         StringBuilder text = new StringBuilder("# What to do\n\n");
         List<Diagnosis> pressing = answers.triage().diagnoses().stream().filter(one -> one.urgency().isPressing()).toList();
-        if (pressing.isEmpty()) {
-            paragraph(text, "", answers.lead());
-        }
-        pressing.forEach(one -> paragraph(text, "**" + one.urgency().label() + "** ", one.summary() + " " + one.cause()));
-        if (answers.triage().script().isPresent()) {
-            text.append("""
-                The script is already in this folder, so the step that writes it is done. `COPIES` stands for the
-                copies that were audited.
-
-                Run each command on the nodes that its step names, in the folder above `fix`. Set `OLD` to a folder
-                outside the log directories, best on the same disk: what is replaced goes there. Steps with Kafka's
-                tools need `KAFKA`, its installation. If the script prints STOPPED, do not go on.
-
-                """);
-        }
+        paragraph(text, pressing.isEmpty() ? "" : "**" + pressing.get(0).urgency().label() + "** ", answers.lead());
         for (PlanStep step : answers.triage().plan()) {
             paragraph(text, "**" + step.number() + ".** ", step.text());
             for (String command : step.commands()) {
                 text.append("    ").append(Quote.visible(NextCommand.filled(command, paths))).append("\n\n");
             }
         }
+        if (answers.triage().script().isPresent()) {
+            text.append("""
+                ## About the commands
+
+                This folder is the repair, so the step that writes it is done. `COPIES` stands for the copies that
+                were audited. Run each command on the nodes that its step names, as Kafka's user or as root, in
+                the folder above `fix`. Set `OLD` to a folder outside the log directories: whatever is saved or
+                moved aside goes there. If the script does not find a log directory, set `DATA` to it. Steps with
+                Kafka's tools need `KAFKA`, its installation. Any step can be run again. If the script prints
+                STOPPED, do not go on.
+
+                """);
+        }
+        if (pressing.size() > 1) {
+            text.append("## Also\n\n");
+            pressing.stream().skip(1).limit(FURTHER)
+                .forEach(one -> paragraph(text, "**" + one.urgency().label() + "** ", one.summary()));
+        }
+        text.append("`diagnoses.csv` has every diagnosis with its cause and all its partitions.");
         return text.toString().stripTrailing() + "\n";
     }
 

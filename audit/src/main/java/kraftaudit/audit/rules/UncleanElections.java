@@ -69,7 +69,8 @@ final class UncleanElections {
             .filter(down -> down.from().offset() <= election.from().offset() + election.state().replicaCount()
                 && down.node() != election.node() && election.state().replicas().has(down.node()))
             .map(Episode::node)
-            .filter(node -> analysis.replicas().node(node).filter(copy -> copy.node().hasFolders()).isEmpty()).toList();
+            .filter(node -> analysis.replicas().node(node)
+                .filter(copy -> copy.node().hasFolders() || copy.blank() || copy.isUnformatted()).isEmpty()).toList();
     }
 
     /** The brokers that are down at the end. They are asked for at every election, among all episodes of the log. */

@@ -1,14 +1,11 @@
 package kraftaudit.audit.start;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Task;
-import kraftaudit.audit.quote.Quote;
 import kraftaudit.replay.state.Entity;
 
 /** Tasks for Kafka's own tools. Each checks first that the cluster is as the capture shows it. */
@@ -34,18 +31,6 @@ final class ClusterCommands {
     static Task assignAgain(Collection<Entity> partitions) {
         return new Task(partitions.stream().map(partition ->
             onPartition("assign", partition, joined(partition.partitionState().replicas().stream().boxed(), ","))).toList());
-    }
-
-    /**
-     * Waits until each partition is led by one of some brokers.
-     *
-     * @param address host and port of a broker that runs by then
-     */
-    static Task waitForLeaders(Map<Entity, List<Integer>> leaders, Optional<String> address) {
-        List<String> lines = new ArrayList<>();
-        address.ifPresent(known -> lines.add("[ -n \"${BROKER:-}\" ] || BROKER=" + Quote.shell(known)));
-        leaders.forEach((partition, ids) -> lines.add(onPartition("wait_for_leader", partition, joined(ids.stream(), "|"))));
-        return new Task(lines);
     }
 
     static Task set(List<Entity> topics, String setting) {

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
@@ -14,82 +17,123 @@ import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
-import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
-import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.crash.Loss;
+import kraftaudit.replay.crash.Stakes;
+import kraftaudit.replay.crash.Step;
 
-/** N06: partitions in which a start lets a replica lead that lacks what another one has, as after a power loss. */
+/** N06: what the model of a restart says about starting the nodes as they are. The repair itself is added to the plan later. */
 final class CrashChecks {
-    private static final String COPY_TOO = "Copy the log directories too, and repeat the audit. If they are gone for good, "
-        + "repeat it with the node's new, empty directories and its server.properties. Until then, this plan cannot promise to "
-        + "keep the messages that only they hold, or that Kafka elects a complete replica.";
+    static final String RULE = "N06";
+    static final Action FOLLOW_THE_PLAN = Action.of(Type.KEEP_DOWN, "");
 
     private final Analysis analysis;
     private final Nodes nodes;
-    private final List<ShortLeader> atStake;
+    private final RestartModel model;
+    private final Stakes stakes;
 
-    private CrashChecks(Analysis analysis) {
+    private CrashChecks(Analysis analysis, RestartModel model, List<Step> earlier) {
         this.analysis = analysis;
+        this.model = model;
         nodes = Nodes.of(analysis);
-        atStake = ShortLeader.of(analysis);
+        stakes = Stakes.of(model.cluster(), earlier);
     }
 
-    /** One problem for each broker that must not start as it is. Together they are one diagnosis. */
-    static List<Problem> of(Analysis analysis) {
-        if (!analysis.replicas().areExamined()) {
+    /** @param others the problems whose fixes change the folders before the start */
+    static List<Problem> of(Analysis analysis, List<Problem> others) {
+        boolean anyEmpty = analysis.replicas().nodes().stream().anyMatch(node -> node.blank() || node.isUnformatted());
+        if (!analysis.replicas().areExamined() && !anyEmpty) {
             return List.of();
         }
-        CrashChecks checks = new CrashChecks(analysis);
-        return Stream.concat(checks.shortLeaders().stream(), checks.notCompared().stream()).toList();
-    }
-
-    private List<Problem> shortLeaders() {
-        List<Integer> brokers = atStake.stream().flatMap(one -> one.brokers().stream()).distinct().sorted().toList();
-        List<Problem> found = new ArrayList<>();
-        List<Action> repair = brokers.isEmpty() ? List.of() : new CrashRepair(analysis, nodes.quorum(), atStake).actions();
-        for (int broker : brokers) {
-            List<ShortLeader> own = atStake.stream().filter(one -> one.brokers().contains(broker)).toList();
-            boolean certain = nodes.liveness(broker).isKnownDown() && own.stream().anyMatch(one -> one.replicas().stream()
-                .anyMatch(replica -> replica.broker() == broker && one.committedBeyond(replica) > 0));
-            String what = (nodes.liveness(broker).isKnownDown() ? "" : "if it is down, ") + "it can become the leader of "
-                + Problem.some(own.stream().map(one -> one.outlook().name()))
-                + " without all messages, and the other replicas would then discard them";
-            Assessment part = found.isEmpty() ? diagnosis(brokers).needs(repair)
-                : Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, "").as(Role.DETAIL).about(List.of(broker));
-            found.add(Problem.of("N06", certain ? Problem.Effect.LOSES : Problem.Effect.ENDANGERS, analysis.replicas()
-                .node(broker).orElseThrow(),
-                what, Action.of(Type.KEEP_DOWN, "Keep it stopped, and follow the plan of `kraft-audit partitions --output`."))
-                .assessed(any -> part));
+        List<Step> earlier = others.stream().flatMap(problem -> problem.assessment().stream())
+            .flatMap(assessment -> assessment.actions().stream()).flatMap(action -> action.effects().stream()).toList();
+        CrashChecks checks = new CrashChecks(analysis, Nodes.model(analysis), earlier);
+        List<Problem> found = new ArrayList<>(checks.shortLeaders());
+        boolean anyShort = !found.isEmpty();
+        for (Problem discard : Discards.of(analysis, checks.model, checks.stakes.unavoidable())) {
+            found.add(anyShort ? discard.assessed(own -> detail(discard.node())) : discard);
+        }
+        checks.unknown().ifPresent(found::add);
+        if (found.isEmpty()) {
+            ifAllAreDown(analysis).ifPresent(found::add);
         }
         return found;
     }
 
-    private Assessment diagnosis(List<Integer> brokers) {
-        List<Integer> down = atStake.stream().flatMap(one -> one.outlook().replicas().stream()).map(Replica::broker)
-            .filter(id -> nodes.liveness(id).mayBeDown()).distinct().sorted().toList();
-        List<Integer> unsure = down.stream().filter(id -> !nodes.liveness(id).isKnownDown()).toList();
-        String order = unsure.isEmpty() ? "Do not start " + nodes.name(down) + " yet."
-            : "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
-                + " yet.";
-        String condition = unsure.isEmpty() ? "" : "If all are running, these are copies of live nodes and this plan is not "
-            + "needed. If only some are down, name them with --stopped=IDS and repeat the audit.";
-        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + " A start can destroy acknowledged messages in "
-            + Names.count(atStake.size(), "partition") + ".").as(Role.CAUSE).about(down)
-            .affecting(atStake.stream().map(one -> one.outlook().name()).toList())
-            .shownBy(atStake.stream().flatMap(one -> one.replicas().stream()).filter(one -> one.folder().isPresent())
-                .map(Replica::place).toList())
-            .because(causes(down)).because(example(brokers)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
-            .needs(Action.of(Type.KEEP_DOWN, down, condition)).needs(uncopied().stream().toList());
+    /** One problem for each broker that must not lead as it is. Together they are one diagnosis. */
+    private List<Problem> shortLeaders() {
+        Map<Integer, List<Loss>> byLeader = stakes.avoidable().stream()
+            .collect(Collectors.groupingBy(Loss::leader, TreeMap::new, Collectors.toList()));
+        List<Problem> found = new ArrayList<>();
+        byLeader.forEach((broker, losses) -> {
+            boolean down = nodes.liveness(broker).isKnownDown();
+            boolean certain = down && losses.stream().anyMatch(loss -> committedBeyond(loss) > 0);
+            String what = (down ? "" : "if it is down, ") + "it can become the leader of "
+                + Names.some(partitions(losses).stream())
+                + " without all messages, and the other replicas would then discard them";
+            Assessment part = found.isEmpty() ? diagnosis(List.copyOf(byLeader.keySet())) : detail(broker);
+            found.add(Problem.of(RULE, certain ? Effect.LOSES : Effect.ENDANGERS, analysis.replicas().node(broker).orElseThrow(),
+                what, FOLLOW_THE_PLAN)
+                .assessed(any -> part));
+        });
+        return found;
     }
 
-    private boolean wentBack() {
-        return analysis.recovery().filter(AssumedRecovery::wentBack).isPresent();
+    private static Assessment detail(int broker) {
+        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, "").as(Role.DETAIL).about(List.of(broker));
+    }
+
+    private static List<String> partitions(List<Loss> losses) {
+        return losses.stream().map(Loss::partition).distinct().toList();
+    }
+
+    private Stream<Replica> replicas(List<Loss> losses) {
+        return partitions(losses).stream().flatMap(name -> model.outlooks().get(name).replicas().stream());
+    }
+
+    private List<Integer> down(List<Loss> losses) {
+        return replicas(losses).map(Replica::broker).distinct().filter(model.cluster().down()::contains).sorted().toList();
+    }
+
+    private Assessment doNotStart(List<Loss> losses, String danger) {
+        List<Integer> down = down(losses);
+        boolean sure = down.stream().allMatch(id -> nodes.liveness(id).isKnownDown());
+        boolean waiting = down.stream().anyMatch(id -> nodes.liveness(id) == Liveness.WAITING);
+        String order = "Do not start " + nodes.name(down) + " yet.";
+        String condition = "";
+        if (waiting) {
+            order = "Do not let the quorum form yet.";
+        } else if (!sure) {
+            order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
+                + " yet.";
+            condition = "If all are running, these are copies of live nodes and this plan is not needed. If only some were down "
+                + "when they were copied, name those with --stopped=IDS and repeat the audit.";
+        }
+        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + " " + danger).about(down).affecting(partitions(losses))
+            .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
+            .needs(Action.of(Type.KEEP_DOWN, down, condition));
+    }
+
+    private Assessment diagnosis(List<Integer> leaders) {
+        List<Loss> losses = Stream.concat(stakes.avoidable().stream(), stakes.unavoidable().stream()).toList();
+        List<String> places = stakes.avoidable().stream().flatMap(loss -> served(loss, loss.leader()).stream())
+            .map(Replica::place).distinct().toList();
+        Assessment diagnosis = doNotStart(losses, "A start can destroy acknowledged messages in "
+            + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
+            .because("Kafka can elect " + Names.nodes("broker", leaders) + " although messages are missing there, and the "
+                + "replicas that still have those messages would truncate. For example, " + example() + ".");
+        List<Loss> saved = stakes.unavoidable().stream().filter(loss -> loss.kind() != Loss.Kind.GAP).toList();
+        return saved.isEmpty() ? diagnosis : diagnosis.because("No complete replica has "
+            + OffsetWords.some(OffsetWords.byPartition(saved))
+            + ". The plan saves those messages to files.").because(OffsetWords.meaning(partitions(saved)));
     }
 
     /** The brokers that died while the metadata shows them running. */
@@ -100,7 +144,7 @@ final class CrashChecks {
     }
 
     private List<String> causes(List<Integer> down) {
-        if (wentBack()) {
+        if (analysis.recovery().filter(AssumedRecovery::wentBack).isPresent()) {
             return List.of("The recovered log has the leaders and in-sync replicas of an earlier time.");
         }
         List<String> causes = new ArrayList<>();
@@ -108,9 +152,9 @@ final class CrashChecks {
         if (!crashed.isEmpty()) {
             boolean sure = crashed.stream().allMatch(id -> nodes.liveness(id).isKnownDown());
             String stopped = sure ? " stopped" : Names.verb(crashed.size(), "seems", "seem") + " to have stopped";
-            causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at " + TimeWords.second(analysis.last()
-                .timestamp())
-                + " without shutting down, as in a power loss") + " Kafka does not sync topic data to disk.");
+            causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at "
+                + TimeWords.second(analysis.last().timestamp()) + " without shutting down, as in a power loss")
+                + " Kafka does not sync topic data to disk, so the last seconds can be gone from every replica without a sign.");
         }
         List<Integer> older = down.stream().filter(id -> nodes.liveness(id) == Liveness.OLDER_DISK).toList();
         if (!older.isEmpty()) {
@@ -120,74 +164,69 @@ final class CrashChecks {
         return causes;
     }
 
-    private String example(List<Integer> brokers) {
-        ShortLeader worst = Collections.max(atStake, Comparator.comparingLong(one -> one.committedBeyond(shortest(one))));
-        Replica replica = shortest(worst);
-        String example = worst.outlook().name() + " is shorter on broker " + replica.broker() + " than on broker "
-            + worst.best().broker();
-        if (replica.folder().isEmpty()) {
-            example = worst.outlook().name() + " has no folder on broker " + replica.broker();
-        } else if (worst.committedBeyond(replica) > 0) {
-            example = worst.outlook().name() + " ends at " + replica.log().end() + " on broker " + replica.broker() + ", but "
-                + worst.best().committedEnd() + " was committed";
+    private Optional<Replica> served(Loss loss, int broker) {
+        return model.outlooks().get(loss.partition()).served(broker);
+    }
+
+    /** How many of the lost offsets a high watermark shows to be committed. */
+    private long committedBeyond(Loss loss) {
+        return loss.records().below(served(loss, loss.broker()).map(Replica::committedEnd).orElse(0L)).count();
+    }
+
+    private String example() {
+        Loss worst = Collections.max(stakes.avoidable(), Comparator.comparingLong(this::committedBeyond));
+        Optional<Replica> leader = served(worst, worst.leader());
+        String onLeader = " on broker " + worst.leader();
+        if (leader.isEmpty()) {
+            return worst.partition() + " has no folder" + onLeader;
+        } else if (worst.records().first() < leader.get().log().end()) {
+            return worst.partition() + " lacks " + OffsetWords.of(worst.records()) + onLeader;
+        } else if (committedBeyond(worst) == 0) {
+            return worst.partition() + " is shorter" + onLeader + " than on broker " + worst.broker();
         }
-        return "Kafka can elect " + Names.nodes("broker", brokers)
-            + " although messages are missing there, and the replicas that still "
-            + "have those messages would truncate. For example, " + example + ".";
+        return worst.partition() + " ends at " + leader.get().log().end() + onLeader + ", but "
+            + served(worst, worst.broker()).orElseThrow().committedEnd() + " was committed";
     }
 
-    private static Replica shortest(ShortLeader one) {
-        return Collections.min(one.replicas(), Comparator.comparingLong(replica -> replica.log().end()));
-    }
-
-    private Optional<Action> uncopied() {
-        List<Integer> brokers = atStake.stream().flatMap(one -> one.outlook().replicas().stream())
-            .filter(replica -> replica.why() == Why.NOT_COPIED).map(Replica::broker).distinct().toList();
-        return copyToo(brokers);
-    }
-
-    /** A broker whose empty directories are here gets a step of its own, which formats them. */
-    private Optional<Action> copyToo(List<Integer> brokers) {
-        List<Integer> absent = brokers.stream()
-            .filter(id -> analysis.replicas().node(id).filter(BrokerCopy::isUnformatted).isEmpty()).toList();
-        return absent.isEmpty() ? Optional.empty() : Optional.of(Action.of(Type.CHECK, absent, COPY_TOO));
-    }
-
-    /** After a crash, replicas that cannot be compared with each other give no all-clear. */
-    private List<Problem> notCompared() {
-        List<Problem> found = new ArrayList<>();
-        for (int broker : crashed(nodes.brokers())) {
-            BrokerCopy node = analysis.replicas().node(broker).orElseThrow();
-            BrokerRows rows = new BrokerRows(node, analysis.replicas().outlooks());
-            List<Replica> listed = rows.where(one -> one.why() == Why.NOT_COMPARED && !one.log().exact() && canLead(rows, one));
-            List<Replica> alone = rows.where(one -> (one.why() == Why.LEADS_SHORT || one.why() == Why.ORDER_DECIDES)
-                && atStake.stream().noneMatch(stake -> stake.outlook() == rows.outlook(one))
-                && rows.outlook(one).replicas().stream().anyMatch(other -> other.why() == Why.NOT_COPIED));
-            if (!listed.isEmpty()) {
-                found.add(Problem.of("N06", Problem.Effect.ENDANGERS, node,
-                    (wentBack() ? "the recovered log may be out of date" : "it stopped without shutting down")
-                        + ", and the listing of `collect` does not show whether it still has all of " + BrokerRows.names(listed),
-                    Action.of(Type.HOLD, "Leave it stopped, and run `kraft-audit partitions` on the log directories of all "
-                        + "brokers. It reads only the ends of their logs.")).affecting(listed));
-            }
-            if (!alone.isEmpty()) {
-                found.add(Problem.of("N06", Problem.Effect.ENDANGERS, node, (nodes.liveness(broker).isKnownDown() ? ""
-                    : "if it is down, ")
-                    + "it can become the leader of " + BrokerRows.names(alone) + ", whose logs end below their high watermarks. "
-                    + "The rest may be on " + Names.nodes("broker", uncopied(rows, alone)) + ", whose replicas were not copied",
-                    copyToo(uncopied(rows, alone)).stream().toArray(Action[]::new)).affecting(alone));
-            }
+    /** Where a broker that may have lost messages can lead, a log that was not examined gives no all-clear. */
+    private Optional<Problem> unknown() {
+        List<Loss> losses = stakes.unknown().stream().filter(loss -> model.cluster().down().contains(loss.leader())).toList();
+        if (losses.isEmpty()) {
+            return Optional.empty();
         }
-        return found;
+        List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
+        List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
+        String what = "Kafka can elect " + Names.nodes("broker", leaders) + ", which may have lost messages, and the copies do "
+            + "not show where the logs end on " + Names.nodes("broker", unseen);
+        Assessment assessment = doNotStart(losses, "The copies do not show whether a start is safe for "
+            + Names.count(partitions(losses).size(), "partition") + ".").because(what + ".")
+            .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
+        return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
+            "it can become the leader of " + Names.some(partitions(losses).stream()) + ", and the copies do not show where the "
+                + "logs end on " + Names.nodes("broker", unseen), List.of(), Optional.of(assessment)));
     }
 
-    private static List<Integer> uncopied(BrokerRows rows, List<Replica> replicas) {
-        return replicas.stream().flatMap(one -> rows.outlook(one).replicas().stream())
-            .filter(other -> other.why() == Why.NOT_COPIED).map(Replica::broker).distinct().sorted().toList();
-    }
-
-    private boolean canLead(BrokerRows rows, Replica replica) {
-        return analysis.replicas().possibleLeaders(rows.outlook(replica).partition().orElseThrow(), Set.of())
-            .contains(replica.broker());
+    /** A crash can erase its own signs, and the files then look like those of running nodes. */
+    private static Optional<Problem> ifAllAreDown(Analysis analysis) {
+        List<Integer> unsure = analysis.replicas().perhapsCrashed();
+        if (unsure.isEmpty()) {
+            return Optional.empty();
+        }
+        Nodes nodes = Nodes.of(analysis);
+        RestartModel assumed = Nodes.model(analysis, unsure);
+        // A crash removes no folder, but a live copy can miss one.
+        List<String> partitions = partitions(Stakes.of(assumed.cluster(), List.of()).avoidable().stream()
+            .filter(loss -> assumed.outlooks().get(loss.partition()).served(loss.leader()).isPresent()).toList());
+        if (partitions.isEmpty()) {
+            return Optional.empty();
+        }
+        String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, a start can destroy "
+            + "acknowledged messages in " + Names.count(partitions.size(), "partition");
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class, IncidentWords.sentence(what)).about(unsure)
+            .because("Their replicas end at different offsets. That is normal in copies of running nodes, and nothing in these "
+                + "files shows a crash.")
+            .needs(Action.of(Type.CHECK, "If the nodes are running, there is nothing to do. If they are down, do not start them "
+                + "before you have the plan for that.").tool("plan", "--stopped"));
+        return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

@@ -12,8 +12,9 @@ import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
+import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.crash.Step;
 
 /**
  * The task for one log directory of a stopped node. It checks that it is the directory that was copied, and does nothing a second
@@ -24,6 +25,7 @@ final class DiskCommands {
     private final Disk disk;
     private final List<String> checks = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
+    private final List<Step> effects = new ArrayList<>();
 
     DiskCommands(BrokerCopy node, Disk disk) {
         this.node = node;
@@ -98,14 +100,9 @@ final class DiskCommands {
         return this;
     }
 
-    /** A line that changes nothing and stops the task if it fails. */
-    DiskCommands check(String line) {
-        checks.add(line);
-        return this;
-    }
-
-    DiskCommands change(String line) {
-        lines.add(line);
+    /** Tells the gate that the broker loads this folder for its partition afterwards. */
+    DiskCommands serving(Optional<ReplicaLog> log, String partition) {
+        log.ifPresent(known -> effects.add(new Step.Serve(node.id(), partition, known)));
         return this;
     }
 
@@ -115,23 +112,15 @@ final class DiskCommands {
     }
 
     Task task() {
-        String mark = Integer.toHexString((String.join("\n", lines) + enter() + node.metadataEnd()).hashCode());
+        String mark = Integer.toHexString((String.join("\n", lines) + Task.enter(node.node(), disk) + node.metadataEnd())
+            .hashCode());
         Task.Done done = new Task.Done(node.id(), "node" + node.id() + "-" + mark);
-        List<String> all = new ArrayList<>(List.of(enter(), Task.call("begin", done.name()), "must_be_stopped"));
+        List<String> all = new ArrayList<>(List.of(Task.enter(node.node(), disk), Task.call("begin", done.name()),
+            "must_be_stopped"));
         all.addAll(checks);
         all.add("open_keep");
         all.addAll(lines);
         all.add("finish");
-        return new Task(all, Optional.of(done));
-    }
-
-    /** A task that changes nothing in the log directory, so that the node may be running. */
-    Task readingTask() {
-        return new Task(Stream.of(List.of(enter()), checks, lines).flatMap(List::stream).toList());
-    }
-
-    private String enter() {
-        return Task.call("enter", disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
-            disk.id().map(DirectoryId::toString).orElse(""), path(disk).orElse(""));
+        return new Task(all, Optional.of(done), effects, List.of());
     }
 }

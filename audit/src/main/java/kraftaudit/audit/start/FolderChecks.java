@@ -35,7 +35,6 @@ final class FolderChecks {
         rows.node().node().disks().stream().filter(disk -> !rows.node().node().isOutsideLogDirs(disk))
             .forEach(checks::smallFiles);
         checks.damage();
-        checks.holes();
         return checks.found;
     }
 
@@ -118,17 +117,6 @@ final class FolderChecks {
 
     private void unread(String name) {
         found.add(Problem.of("N08", Effect.AT_RISK, node, name + " could not be read", COPY_AGAIN));
-    }
-
-    private void holes() {
-        List<Replica> holed = rows.where(one -> one.isServed() && one.hasHole());
-        if (!holed.isEmpty()) {
-            Action save = DiskCommands.forEach(Action.Type.SAVE, node, holed, "Save the folders whose logs have a hole. The "
-                + "messages behind it may be on no other disk", (disk, replica) -> disk.copyOut(replica.folderName()));
-            found.add(Problem.of("N08", Effect.ENDANGERS, node, "it would cut "
-                + Problem.some(holed.stream().map(one -> one.partition() + " at offset " + one.log().end()))
-                + ", where the log has a hole, and discard the batches behind it", save).affecting(holed));
-        }
     }
 
     private void damage() {

@@ -139,32 +139,30 @@ final class IdentityChecks {
             // The script of the recovery formats it.
             return;
         }
-        if (node.isUnformatted() && node.phase() != Broker.Phase.UNREGISTERED && analysis.replicas().areExamined()) {
-            refuses(what, Action.of(Type.CHECK, mountOrFormat() + " Then copy it and repeat the audit before you go on: an "
-                + "empty replica can become the leader, and the others would discard their messages."));
+        if (node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent()) {
+            found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label()
+                + " is empty, and its image formats it at the next start",
+                Action.of(Type.CHECK, "If a volume should be mounted there, mount it before the container starts.")));
         } else {
-            refuses(what, Action.of(Type.REPAIR_FILES, mountOrFormat()));
+            refuses(what, format(""));
         }
     }
 
-    private String mountOrFormat() {
-        String format = "If a disk should be mounted there, mount it. If it is a new one, format it: kafka-storage.sh format "
-            + "--ignore-formatted leaves the other directories as they are.";
-        if (!QuorumAtEnd.hasNoLog(analysis, node.id()) || !QuorumAtEnd.of(analysis).voters().contains(node.id())) {
-            return format;
-        }
-        String ownId = " Give it the id that the cluster has" + clusterId().map(id -> " (" + id + ")").orElse("");
-        if (QuorumChecks.voters(analysis).isEmpty()) {
-            return format + ownId + ".";
-        }
-        return format + ownId + " and --no-initial-controllers. --standalone would begin a second quorum.";
+    /** A controller of a dynamic quorum has to say how it joins, even to format one more directory. */
+    private Action format(String first) {
+        boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
+            .orElse(QuorumAtEnd.of(analysis).voters().contains(node.id()));
+        return Action.of(Type.REPAIR_FILES, first + "If a disk should be mounted there, mount it. If it is a new one, format it. "
+            + "This command leaves the other directories as they are." + (joins ? " --standalone would begin a second quorum."
+            : ""))
+            .run("kafka-storage.sh format --config server.properties --ignore-formatted --cluster-id="
+                + Quote.shell(clusterId().orElse("ID")) + (joins ? " --no-initial-controllers" : ""));
     }
 
     /** Kafka does not create the directory, and treats it like one that is not formatted. */
     private void missing(String path) {
         Problem problem = Problem.of("N01", Effect.REFUSES, node, "its log directory " + path + " did not exist when collect ran",
-            Action.of(Type.REPAIR_FILES, "Check that Kafka does not see " + path + " either: collect may have run without that "
-                + "volume. " + mountOrFormat()));
+            format("Check that Kafka does not see " + path + " either: collect may have run without that volume. "));
         found.add(SettingsChecks.atItsNextStart(analysis, node, problem));
     }
 
@@ -173,9 +171,7 @@ final class IdentityChecks {
         List<String> leftOut = disks.stream().flatMap(disk -> disk.notes().stream()).map(CopyNotes::folder)
             .filter(folder -> !node.node().configured().contains(folder)).toList();
         String what = "its log directory " + path + " had no meta.properties when collect ran";
-        Action fix = Action.of(Type.REPAIR_FILES, "If a disk should be mounted at " + path + ", mount it. If it is a new one, "
-            + "move its contents away and format it: kafka-storage.sh format --ignore-formatted leaves the other directories as "
-            + "they are.");
+        Action fix = format("Move the contents of " + path + " away, unless they are Kafka's. ");
         if (!leftOut.isEmpty()) {
             what += ", and its settings do not name " + English.and(leftOut) + ", where its data is";
             fix = Action.of(Type.CHANGE_SETTING, "Name " + English.and(leftOut) + " in its settings in place of " + path

@@ -3,7 +3,6 @@ package kraftaudit.audit.start;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -15,16 +14,14 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
-import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 
-/** N12: committed messages that no current replica has. What unclean elections cost is told with those elections. */
+/** N12: messages that an earlier capture shows, and that are gone. What unclean elections cost is told with those elections. */
 final class LostMessages {
     static final String RULE = "N12";
     private static final int NAMED = 3;
@@ -48,49 +45,18 @@ final class LostMessages {
 
     static List<Problem> of(Analysis analysis) {
         LostMessages lost = new LostMessages(analysis);
-        List<Loss> tails = new ArrayList<>();
         List<Loss> overwritten = new ArrayList<>();
         List<Loss> doubtful = new ArrayList<>();
         List<Replica> onceHoled = new ArrayList<>();
         for (Outlook outlook : analysis.replicas().areExamined() ? analysis.replicas().outlooks() : List.<Outlook>of()) {
             if (outlook.partition().isPresent()) {
-                lost.tail(outlook).ifPresent(tails::add);
                 analysis.replicas().earlier(outlook.partition().get()).stream().filter(Replica::hasHole).forEach(onceHoled::add);
                 lost.overwritten(outlook, LostMessages::highWatermark).ifPresentOrElse(overwritten::add,
                     () -> lost.overwrittenAfterCrash(outlook).ifPresent(doubtful::add));
             }
         }
-        Map<Boolean, List<Loss>> sure = tails.stream().collect(Collectors.partitioningBy(lost::isSure));
-        Map<Boolean, List<Loss>> holed = sure.get(true).stream()
-            .collect(Collectors.partitioningBy(loss -> loss.outlook().replicas().stream().anyMatch(Replica::hasHole)));
-        return Stream.of(problem(holed.get(false), Urgency.LOST, " on no copied disk"),
-            problem(holed.get(true), Urgency.LOST, " missing, or lie behind a hole in a log, where Kafka cannot read them"),
-            problem(sure.get(false), Urgency.UNCERTAIN, " missing, unless the broker was copied while it ran"),
-            problem(overwritten, Urgency.LOST, " lost"), doubt(doubtful), behindHoles(onceHoled))
+        return Stream.of(problem(overwritten), doubt(doubtful), behindHoles(onceHoled))
             .flatMap(Optional::stream).toList();
-    }
-
-    /** The best log ends below a high watermark, and no replica that runs or was not copied can have the rest. */
-    private Optional<Loss> tail(Outlook outlook) {
-        boolean allHere = outlook.replicas().stream().noneMatch(one -> one.why() == Why.NOT_COPIED || one.why() == Why.UNREAD);
-        Optional<Replica> best = outlook.best(Replica::isServed).filter(one -> allHere && one.log().exact());
-        return outlook.replicas().stream()
-            .filter(one -> best.isPresent() && one.isServed() && highWatermark(one) > best.get().log().end())
-            .filter(one -> analysis.replicas().liveness(one.broker()).mayBeDown()
-                && analysis.replicas().liveness(best.get().broker()).mayBeDown()
-                && analysis.replicas().elections().after(outlook.partition().orElseThrow(), one).isEmpty()
-                && analysis.replicas().hasOwnHighWatermark(analysis.replicas().node(one.broker()).orElseThrow().node(),
-                    one.folder().orElseThrow()))
-            .max(Comparator.comparingLong(LostMessages::highWatermark))
-            .map(witness -> new Loss(outlook, best.get().log().end(), highWatermark(witness), witness, false));
-    }
-
-    /** One live copy can end below its own high watermark. Several nodes that end at the same moment were not live. */
-    private boolean isSure(Loss loss) {
-        Liveness own = analysis.replicas().liveness(loss.witness().broker());
-        return own.isKnownDown() && own != Liveness.OLDER_DISK || analysis.replicas().nodes().stream()
-            .map(node -> analysis.replicas().liveness(node.id()))
-            .filter(liveness -> liveness == Liveness.LOST_TAIL || liveness == Liveness.ENDS_WITH_CRASH).count() > 1;
     }
 
     private static long highWatermark(Replica replica) {
@@ -165,29 +131,24 @@ final class LostMessages {
                 && analysis.replicas().loss(election).atLeast() > 0);
     }
 
-    private static Optional<Problem> problem(List<Loss> losses, Urgency urgency, String fate) {
+    private static Optional<Problem> problem(List<Loss> losses) {
         if (losses.isEmpty()) {
             return Optional.empty();
         }
         List<String> names = losses.stream().map(loss -> loss.outlook().name()).toList();
-        String what = "committed messages of " + Problem.some(names.stream()) + " are" + fate;
+        String what = "committed messages of " + Problem.some(names.stream()) + " are lost";
         List<String> ranges = losses.stream().map(LostMessages::range).toList();
         String summary = IncidentWords.sentence(what + (ranges.size() <= NAMED ? ": " + String.join("; ", ranges) : ""));
-        Assessment assessment = Assessment.of(urgency, RULE + fate, summary).affecting(names)
+        Assessment assessment = Assessment.of(Urgency.LOST, RULE + " lost", summary).affecting(names)
             .about(losses.stream().map(loss -> loss.witness().broker()).distinct().sorted().toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList())
             .because(ranges.size() <= NAMED ? List.of() : List.of(String.join("; ", ranges) + "."))
             .because("A high watermark on disk shows that these offsets were committed, and later ones may have been. New "
-                + "messages reuse the lost offsets, so consumers can skip some.");
+                + "messages reuse the lost offsets, so consumers can skip some.").because(OffsetWords.meaning(names));
         if (losses.stream().anyMatch(Loss::held)) {
             assessment = assessment.needs(KEEP_EARLIER);
-        } else if (losses.stream().anyMatch(loss -> loss.witness() == loss.outlook().served(loss.witness().broker())
-            .orElse(null))) {
-            assessment = assessment.needs(Action.of(Action.Type.CHECK, "If a backup or another disk has more of "
-                + Problem.some(names.stream()) + ", add it and repeat the audit before these brokers start."));
         }
-        return Optional.of(new Problem(RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
-            Where.nowhere(),
+        return Optional.of(new Problem(RULE, Problem.Effect.LOST, -1, Where.nowhere(),
             what + ": " + String.join("; ", ranges), List.of(), Optional.of(assessment)));
     }
 

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
 import kraftaudit.audit.release.Behaviour;
+import kraftaudit.audit.repair.FolderLogs;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
@@ -25,6 +26,7 @@ import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Entity;
@@ -48,10 +50,9 @@ final class MessageChecks {
     static List<Problem> of(Analysis analysis, BrokerRows rows) {
         MessageChecks checks = new MessageChecks(analysis, rows);
         checks.leadsWithoutMessages();
-        checks.truncates();
+        checks.hasTruncated();
         checks.setsAside();
         checks.hasSetAside();
-        checks.holdsWhatAllLack();
         checks.expires();
         checks.promotes();
         checks.leavesOutsideLogDirs();
@@ -67,7 +68,7 @@ final class MessageChecks {
         }
     }
 
-    private static String count(List<Replica> replicas) {
+    static String count(List<Replica> replicas) {
         List<MessageCount> counts = replicas.stream()
             .map(one -> one.discard().map(Replica.Discard::messages).orElse(MessageCount.UNKNOWN)).toList();
         return LossWords.count(counts.stream().mapToLong(MessageCount::committed).sum(),
@@ -80,16 +81,14 @@ final class MessageChecks {
     }
 
     /** A folder of this broker that it does not take, and that no other folder beats. */
-    static Optional<Replica> spare(Outlook outlook, Replica missing) {
-        return outlook.best(one -> one.broker() == missing.broker() && !one.isServed() && one.log().hasRecords())
+    private Optional<Replica> spare(Replica missing) {
+        Outlook outlook = rows.outlook(missing);
+        return outlook.best(one -> one.broker() == missing.broker() && !one.isServed() && one.log().hasRecords()
+            && one.why() != Why.NOT_IN_LOG_DIRS)
             .filter(one -> missing.folder().isEmpty() && one.log().end() >= outlook.best().orElseThrow().committedEnd());
     }
 
-    private Optional<Replica> spare(Replica missing) {
-        return spare(rows.outlook(missing), missing);
-    }
-
-    /** Where another replica has the messages, {@link CrashChecks} copies them over. */
+    /** Where another replica has the messages, the repair lets that one lead. */
     private void leadsWithoutMessages() {
         List<Replica> alone = rows.where(one -> one.why() == Why.LEADS_WITHOUT_FOLDER && spare(one).isEmpty()
             && rows.outlook(one).best(Replica::isServed).filter(best -> best.holdsMoreThan(one)).isEmpty()
@@ -112,41 +111,15 @@ final class MessageChecks {
         return rows.outlook(replica).partition().flatMap(one -> analysis.replicas().elections().after(one, replica)).isPresent();
     }
 
-    /** A leader that came back from a crash can lack acknowledged messages, although Kafka calls its election clean. */
-    private boolean followsCrashedLeader(Replica replica) {
-        Set<Integer> others = rows.outlook(replica).replicas().stream().map(Replica::broker).filter(id -> id != node.id())
-            .collect(Collectors.toSet());
-        return !node.changing() && analysis.health().episodes().stream()
-            .anyMatch(down -> down.isFailure() && !down.isStall() && others.contains(down.node()) && !down.lasts()
-                && down.until(analysis.last()).offset() >= node.metadataEnd());
-    }
-
-    /** Kafka truncates uncommitted records on a leader change, so they are not a loss. */
-    private void truncates() {
-        List<Replica> cut = rows.where(one -> one.why() == Why.DIVERGED
+    /** A copy of a broker that has gone on since. {@link Discards} covers the brokers that are down. */
+    private void hasTruncated() {
+        List<Replica> cut = rows.where(one -> one.why() == Why.DIVERGED && !analysis.replicas().liveness(node.id()).mayBeDown()
             && rows.outlook(one).replicas().stream().noneMatch(other -> leadsBadly(other) && one.holdsMoreThan(other))
-            && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one) || followsCrashedLeader(one)));
+            && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one)));
         boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
-        String keep = "Save the affected partition folders outside the log directory. The messages return to their topic "
-            + "only if they are produced again; kafka-dump-log.sh --print-data-log reads them from the saved folders";
-        if (node.changing()) {
-            add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, "its copy holds " + count(cut) + " of "
-                + BrokerRows.names(cut)
-                + " that the leader lacks", Action.of(Type.FOLLOW_UP,
-                "Keep this copy: the broker itself has probably discarded them."));
-            return;
-        }
-        if (!cut.isEmpty()) {
-            found.add(Problem.of("N06", certain ? Effect.LOSES : Effect.ENDANGERS, node, "it would discard " + count(cut) + " of "
-                + BrokerRows.names(cut) + ", which the new leader lacks",
-                DiskCommands.forEach(Type.SAVE, node, cut, keep, (to, one) -> to.copyOut(one.folderName()))).affecting(cut)
-                .assessed(one -> one.because("While it was down, replicas without these messages became the leaders. Within "
-                    + "seconds of its start it truncates its logs to match theirs.")));
-        }
-        List<Replica> open = rows.where(one -> one.why() == Why.NOT_COMPARED && followsUncleanElection(one));
-        add("N06", Effect.ENDANGERS, open, "it missed an unclean election of " + BrokerRows.names(open) + ", and these files do "
-            + "not show what it would discard",
-            DiskCommands.forEach(Type.SAVE, node, open, keep, (to, one) -> to.copyOut(one.folderName())));
+        add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, "its copy holds " + count(cut) + " of " + BrokerRows.names(cut)
+            + " that the leader lacks", Action.of(Type.FOLLOW_UP,
+            "Keep this copy: the broker itself has probably discarded them."));
     }
 
     private void setsAside() {
@@ -173,7 +146,12 @@ final class MessageChecks {
                 + "that the disk has room for both. " + StrayFolders.of(analysis, node.id()).advice()));
     }
 
+    private Optional<ReplicaLog> log(Replica replica) {
+        return new FolderLogs(analysis, rows.outlook(replica)).of(replica, analysis.replicas().mayBeBehind(node.id()));
+    }
+
     private void takeBack(DiskCommands commands, Replica spare) {
+        commands.serving(log(spare), spare.partition());
         if (spare.folder().orElseThrow().topicId().isEmpty()) {
             rows.writeTopicId(commands, spare);
         }
@@ -182,24 +160,6 @@ final class MessageChecks {
         } else if (spare.folder().orElseThrow().has(PartitionFolder.Flaw.Type.UNTRIMMED_INDEX)) {
             commands.moveIndexesOut(spare.folderName());
         }
-    }
-
-    /** After a crash, what a reassignment has left behind can be longer than every replica. */
-    private void holdsWhatAllLack() {
-        List<Replica> longest = rows.where(one -> isAside(one) && one.log().hasRecords() && isLongerThanShortLeaders(one));
-        if (!longest.isEmpty()) {
-            add("N06", Effect.ENDANGERS, longest, "it does not use " + Problem.some(longest.stream().map(Replica::place))
-                + " and may delete what is there, although no replica has all these messages",
-                DiskCommands.forEach(Type.SAVE, node, longest, "Save the unused folders that hold more than the replicas. "
-                    + "kafka-dump-log.sh --print-data-log reads their messages", (to, one) -> to.copyOut(one.folderName())));
-        }
-    }
-
-    private boolean isLongerThanShortLeaders(Replica aside) {
-        Outlook outlook = rows.outlook(aside);
-        List<Replica> leading = outlook.replicas().stream().filter(ShortLeader::canLeadShort).toList();
-        return !leading.isEmpty() && leading.stream().noneMatch(one -> spare(outlook, one).equals(Optional.of(aside)))
-            && outlook.best(Replica::isServed).filter(best -> !aside.holdsMoreThan(best)).isEmpty();
     }
 
     private static boolean isAside(Replica replica) {
@@ -243,7 +203,8 @@ final class MessageChecks {
                 + " with a *-future folder that " + (certain ? "lacks" : "may lack") + " the newest messages, and delete the "
                 + "current one", DiskCommands.forEach(Type.REPAIR_FILES, node, shorter, "Move the *-future folder away, so that "
                     + "Kafka keeps the current one. The move between the directories can be repeated later",
-                    (commands, future) -> commands.moveOut(future.folderName())));
+                    (commands, future) -> commands.moveOut(future.folderName())
+                        .serving(rows.outlook(future).served(node.id()).flatMap(this::log), future.partition())));
         }
     }
 

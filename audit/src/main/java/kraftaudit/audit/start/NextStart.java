@@ -5,10 +5,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
@@ -66,9 +69,10 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
     private static NextStart examine(Analysis analysis) {
         List<Problem> problems = new ArrayList<>();
         List<NodeStart> nodes = new ArrayList<>();
-        List<Problem> crash = CrashChecks.of(analysis);
         List<Problem> betweenNodes = new ArrayList<>(ConnectionChecks.of(analysis));
         betweenNodes.addAll(MembershipChecks.of(analysis));
+        Map<BrokerCopy, List<Problem>> byNode = new IdentityHashMap<>();
+        Map<BrokerCopy, Map<Fate, Long>> fatesByNode = new IdentityHashMap<>();
         for (BrokerCopy node : analysis.replicas().nodes()) {
             Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
             List<Problem> own = new ArrayList<>(IdentityChecks.of(analysis, node));
@@ -82,18 +86,29 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             if (node.node().hasFolders() || node.blank() && analysis.replicas().areExamined()) {
                 BrokerRows rows = new BrokerRows(node, analysis.replicas().outlooks());
                 own.addAll(FolderChecks.of(rows));
-                crash.stream().filter(problem -> problem.node() == node.id()).forEach(own::add);
                 own.addAll(MessageChecks.of(analysis, rows));
                 MetadataChecks.of(analysis, rows).ifPresent(own::add);
                 rows.where(any -> true).forEach(replica -> fates.merge(replica.why().fate(), 1L, Long::sum));
             }
             own.addAll(DirectoryChecks.of(analysis, node, own));
+            byNode.put(node, own);
+            fatesByNode.put(node, Collections.unmodifiableMap(fates));
+        }
+        List<Problem> ofRestart = new ArrayList<>(CrashChecks.of(analysis,
+            analysis.replicas().nodes().stream().flatMap(node -> byNode.get(node).stream()).toList()));
+        ofRestart.addAll(EarlierRepairs.of(analysis));
+        for (BrokerCopy node : analysis.replicas().nodes()) {
+            Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
+            Predicate<Problem> isOwn = problem -> problem.node() >= 0 && problem.node() == node.id();
+            List<Problem> own = Stream.concat(ofRestart.stream().filter(isOwn), byNode.get(node).stream()).toList();
+            ofRestart.removeIf(isOwn);
             own.forEach(problem -> problems.add(copy.filter(log -> problem.where().offset().isEmpty() && problem.node() >= 0)
                 .map(log -> problem.at(Where.copy(log.id().name()))).orElse(problem)));
             Set<Unexamined> unexamined = unexamined(analysis, node, copy);
-            nodes.add(new NodeStart(node.id(), name(node), result(own, unexamined), unexamined,
-                Collections.unmodifiableMap(fates)));
+            nodes.add(new NodeStart(node.id(), name(node), result(own, unexamined), unexamined, fatesByNode.get(node)));
         }
+        problems.addAll(ofRestart);
+        problems.addAll(MissingMessages.of(analysis));
         problems.addAll(LostMessages.of(analysis));
         problems.addAll(SettingsChecks.withoutCopy(analysis));
         problems.addAll(WorkChecks.of(analysis));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
@@ -15,6 +14,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 
 /**
  * Something that keeps a node from starting, makes its start harmful, or stands in the way of an upgrade.
@@ -140,7 +140,6 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
 
     /** Such as {@code orders-0, orders-1 and 7 more}. */
     static String some(Stream<String> names) {
-        List<String> all = names.distinct().toList();
-        return all.size() <= 3 ? English.and(all) : English.list(all.subList(0, 2)) + " and " + (all.size() - 2) + " more";
+        return Names.some(names);
     }
 }

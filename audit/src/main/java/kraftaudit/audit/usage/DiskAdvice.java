@@ -69,6 +69,11 @@ public record DiskAdvice(String text, Optional<String> command, boolean deletesM
     }
 
     private static DiskAdvice limit(Row row, String text) {
+        if (row.why() == Why.TIERED) {
+            return new DiskAdvice(text + " This frees only segments that are already in remote storage. Do not lower "
+                + "retention.bytes, which deletes them there too.", Optional.of(setting(row, "local.retention.bytes=BYTES")),
+                false);
+        }
         return new DiskAdvice(text + WARNING, Optional.of(setting(row, "retention.bytes=BYTES")), true);
     }
 

@@ -2,6 +2,7 @@ package kraftaudit.audit.words;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.state.Entity;
@@ -71,5 +72,11 @@ public final class Names {
     /** The verb that goes with a number. */
     public static String verb(long count, String one, String many) {
         return " " + (count == 1 ? one : many);
+    }
+
+    /** Such as {@code orders-0, orders-1 and 7 more}. */
+    public static String some(Stream<String> names) {
+        List<String> all = names.distinct().toList();
+        return all.size() <= 3 ? English.and(all) : English.list(all.subList(0, 2)) + " and " + (all.size() - 2) + " more";
     }
 }

@@ -107,13 +107,6 @@ finish() {
   [ -z "${FIX:-}" ] || [ -n "${DRY_RUN:-}" ] || echo "$PWD: done. What was saved or moved aside is in $keep"
 }
 
-# need_room BYTES DIRECTORY
-need_room() {
-  dir=$2
-  while [ ! -d "$dir" ]; do dir=$(dirname "$dir"); done
-  [ "$(df -Pk "$dir" | awk 'NR == 2 { print $4 }')" -gt $(($1 / 1024)) ] || no "$dir has no room for $1 more bytes"
-}
-
 must_be_empty() {
   [ -z "$(find "./$1" -name '*.log' -size +0)" ] || no "$1 is not empty"
 }
@@ -141,42 +134,14 @@ write_file() (
   printf '%s\n' "$@" >"./$name"
 )
 
-# must_end_at FOLDER SEGMENT BYTES checks that a partition has not changed since it was copied.
-must_end_at() {
-  last=$(find "./$1" -name '*.log' -size +0 2>/dev/null | sort | tail -n 1)
-  [ "${last##*/}" = "$2" ] && [ "$(wc -c <"${last:-/dev/null}")" -eq "$3" ] ||
-    no "$1 has changed since it was copied: copy the nodes again and repeat the audit"
-}
-
-# export_replica FOLDER NAME copies a partition into the folder of this script, without indexes: Kafka builds them again.
-export_replica() {
-  copy=${FIX:?}/replicas/$2
-  if [ -d "$copy" ]; then echo "$1: copied before"; return; fi
-  echo "copying $1"
-  run mkdir -p -m 700 "$FIX/replicas"
-  run mkdir -p "$copy.unfinished"
-  run find "./$1" -type f '(' -name '*.log' -o -name '*.snapshot' -o -name '*.txnindex' -o -name partition.metadata \
-    -o -name leader-epoch-checkpoint ')' -exec cp -p {} "$copy.unfinished/" ';'
-  [ -n "${DRY_RUN:-}" ] || for file in "./$1"/*.log; do cmp -s "$file" "$copy.unfinished/${file##*/}" || no "copying $file failed"; done
-  run mv "$copy.unfinished" "$copy"
-}
-
-# must_have_replica NAME SEGMENT BYTES
-must_have_replica() {
-  file=${FIX:?}/replicas/$1/$2
-  if [ -f "$file" ] && [ "$(wc -c <"$file")" -eq "$3" ]; then return; fi
-  why="$FIX/replicas/$1 is missing or incomplete: bring it from the node with the complete replica"
-  # A dry run goes on, so that this step can be previewed before the export.
-  if [ -n "${DRY_RUN:-}" ]; then echo "WOULD STOP: $why"; else no "$why"; fi
-}
-
-# replace_replica FOLDER NAME moves a partition aside, and puts the exported one in its place.
-replace_replica() {
-  echo "replacing $1"
-  run cp -Rp "$FIX/replicas/$2" "$keep/$1.new"
-  run chown -R "$(ls -ndL meta.properties | awk '{ print $3 ":" $4 }')" "$keep/$1.new"
-  [ ! -e "./$1" ] || run mv "./$1" "$keep/"
-  run mv "$keep/$1.new" "./$1"
+# program NAME NODE CLUSTER_ID DIRECTORY_ID COMMAND... runs the repair program in this log directory.
+program() {
+  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+  command -v "$java" >/dev/null || no 'this step needs Java 17: put it on the PATH, or set JAVA_HOME'
+  [ -r "${FIX:?}/fix.jar" ] || no "$FIX/fix.jar is missing: copy the whole folder of the plan"
+  mode=real
+  [ -z "${DRY_RUN:-}" ] || mode=dry
+  "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix "$mode" "$PWD" "${OLD:-}" "$@"
 }
 
 # The path of one of Kafka's scripts. Confluent's have no ending.
@@ -191,28 +156,22 @@ kafka() {
   option=$2
   shift 2
   [ -z "${CLIENT:-}" ] || set -- "$@" "$option" "$CLIENT"
-  "$tool" "$@" --bootstrap-server "${BROKER:?set it to host:port of a running broker}"
+  # In a running container, the broker has the port for JMX.
+  JMX_PORT= "$tool" "$@" --bootstrap-server "${BROKER:?set it to host:port of a running broker}"
 }
 
-# describe TOPIC TOPIC_ID sets $now.
+# describe TOPIC TOPIC_ID sets $now. The tool takes the name for a regular expression.
 describe() {
-  now=$(kafka topics --command-config --describe --topic="$1")
+  now=$(kafka topics --command-config --describe --topic="$(printf %s "$1" | sed 's/[.]/[.]/g')")
   case $now in *"TopicId: $2"*) ;; *) no "$1 is another topic here" ;; esac
 }
 
-# wait_for_leader TOPIC TOPIC_ID PARTITION BROKERS waits until one of these brokers (1|2) leads the partition.
-wait_for_leader() {
-  if [ -n "${DRY_RUN:-}" ]; then echo "would wait until broker $4 leads $1-$3"; return; fi
-  : "${KAFKA:?set it to where Kafka is installed}"
-  began=$(date +%s)
-  until kafka topics --command-config --describe --topic="$1" 2>/dev/null | tr '\t' ' ' | grep -Eq " Partition: $3 Leader: ($4) "; do
-    waited=$(($(date +%s) - began))
-    [ "$waited" -lt 600 ] || no "broker $4 does not lead $1-$3 after 10 minutes: start no further broker"
-    echo "waiting for broker $4 to lead $1-$3 ($waited s)"
-    sleep 2
-  done
+# change_when_in_sync TOPIC TOPIC_ID OPTION SETTING changes a setting of a topic whose replicas are all in sync.
+change_when_in_sync() {
   describe "$1" "$2"
-  echo "$1-$3 has a complete leader"
+  echo "$now" | tr '\t' ' ' | awk '$3 == "Partition:" && split($8, all, ",") != split($10, isr, ",") { exit 1 }' ||
+    no "not all replicas of $1 are in sync yet: try again later"
+  run kafka configs --command-config --alter --entity-type topics --entity-name="$1" "$3" "$4"
 }
 
 # assign TOPIC TOPIC_ID PARTITION REPLICAS

@@ -43,7 +43,8 @@ class AdviceTest {
     void everyCommandRuns(String sample) throws Exception {
         List<String> commands = commands(Samples.folder(sample));
         assertFalse(commands.isEmpty(), "a finding without a command");
-        for (String command : commands) {
+        // collect is run on a node.
+        for (String command : commands.stream().filter(line -> !line.contains(" collect LOG_DIRECTORY")).toList()) {
             Ran ran = Ran.run(words(command));
             assertEquals(0, ran.code(), command + "\n" + ran.err());
             assertFalse(ran.out().isEmpty(), command);

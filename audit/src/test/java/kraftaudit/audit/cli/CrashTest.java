@@ -8,8 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
+import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,13 +32,13 @@ class CrashTest {
             ran.out());
     }
 
-    /** Real Kafka elected broker 11 here, which has 20 of the 30 committed messages. */
+    /** Real Kafka elected broker 11 here, which has 20 of the 30 committed messages. Broker 13 was not copied. */
     @Test
-    void theLastKnownLeaderIsRepairedBeforeTheLastEligibleReplicaReturns() {
+    void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka can elect broker 11") && said.contains("ends at 20 on broker 11, but 30 was"), said);
-        assertInOrder(said, "a controlled shutdown of broker 11", "On broker 12: Export", "On broker 11: Replace",
-            "Start brokers 11, 12 and 13");
+        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Collect the node");
+        assertFalse(said.contains("Start broker"), said);
     }
 
     /** The clients' acknowledged messages were on no disk from offset 828 of clicks-2 and from offset 826 of events-2. */
@@ -46,38 +51,40 @@ class CrashTest {
     @Test
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
-        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Export the complete replicas", "Replace 16 short replicas",
-            "Start nodes 2 and 3", "Wait until clicks-0 has a leader", "Only then start node 1");
+        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Keep the controller from starting",
+            "Let only the complete replicas of 14 partitions lead", "Start nodes 1, 2 and 3, in any order");
     }
 
-    /** The crash drill killed controller 1 together with the brokers, which then waited for it in vain. */
+    /** The crash drill killed controller 1 together with the brokers. Broker 13 is not among the copies. */
     @Test
-    void aControllerThatEndsWithTheCrashIsStartedToo() {
+    void aControllerThatEndsWithTheCrashCountsAsDown() {
         String said = Ran.run("audit", Captures.folder("crash-with-controller").toString()).flat();
-        assertTrue(said.matches(".*Start nodes 1, 11[^.]*\\(those that are down\\).*"), said);
+        assertInOrder(said, "On nodes 1, 11, 12 and 13: Leave Kafka stopped", "On broker 13: Collect the node");
     }
 
     /** In the crash drill, this folder had the only four messages of clicks-2 that were left. */
     @Test
     void aFolderThatWaitsForDeletionIsSavedIfItIsLongerThanEveryReplica() {
         String said = Ran.run("audit", Captures.folder("crash-after-reassignment").toString()).flat();
-        assertTrue(said.contains("it does not use node13/data/clicks-2."), said);
-        assertInOrder(said, "On broker 13: Save the unused folders", "Start nodes");
+        assertTrue(said.contains("clicks-2 offsets 0 to 3"), said);
+        assertInOrder(said, "13: Save the messages that Kafka cannot keep", "Start nodes");
     }
 
     /** The disk of broker 13 is from before the topic was created again. Real Kafka elected it, with an empty log. */
     @Test
-    void aRestoredDiskGetsTheTopicsThatItHasMissed(@TempDir Path folder) throws IOException {
-        String capture = Captures.folder("restored-before-topic").toString();
-        Ran.run("partitions", "--output", folder.resolve("fix").toString(), capture);
-        String script = Files.readString(folder.resolve("fix/fix.sh"));
-        assertInOrder(script, "must_end_at scratch-0 00000000000000000000.log 13918", "replace_replica scratch-0");
+    void aRestoredDiskDoesNotLeadTheTopicsThatItHasMissed() throws Exception {
+        try (KraftAudit capture = KraftAudit.read(Captures.folder("restored-before-topic"))) {
+            ClusterAtEnd cluster = Nodes.model(capture.audit().clusters().get(0).analysis()).cluster();
+            RepairBatch batch = RepairPlanner.plan(cluster, List.of(), Set.of()).batch();
+            assertFalse(batch.elections().get("scratch-0").isr().contains(13), batch::toString);
+        }
     }
 
+    /** The logs of node 2 end below their high watermarks too, and without nodes 1 and 3 it has no quorum. */
     @Test
-    void onlyTheNamedNodesAreTakenForStopped() {
+    void aNodeThatRunsAgainAfterACrashIsStillPartOfTheRepair() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertTrue(said.contains("Do not start nodes 1 and 3 yet") && !said.contains("profiles-1"), said);
+        assertInOrder(said, "Do not let the quorum form yet", "On node 2: Stop Kafka", "short-tail-before --stopped=1,2,3");
     }
 
     @Test
@@ -107,7 +114,7 @@ class CrashTest {
         Ran.run("recover", "--voters", "1", "--accept-loss", "--output", output.toString(),
             Captures.folder("stale-survivor").toString());
         assertInOrder(Files.readString(output.resolve("PLAN.md")).replace('\n', ' '), "Do not start nodes 1, 2 and 3 yet",
-            "Replace 3 short replicas", "Start node 1.");
+            "lets only the complete replicas of 3 partitions lead", "Start node 1.");
     }
 
     /** Only node2 has the topic payments, which the restored controller node1 has overwritten. */
@@ -121,13 +128,13 @@ class CrashTest {
     }
 
     @Test
-    void withoutTheCopyOfOneNodeThePlanStillEndsInAQuorum(@TempDir Path folder) throws IOException {
+    void withoutTheCopyOfACrashedBrokerNoNodeStarts(@TempDir Path folder) throws IOException {
         for (String node : List.of("node1", "node3")) {
             Samples.copy(Captures.folder("power-loss-before").resolve(node), folder.resolve(node));
         }
-        assertInOrder(Ran.run("audit", folder.toString()).flat(), "1. Keep nodes 1, 2 and 3 stopped",
-            "2. On node 2: Copy the log",
-            "If they are gone for good", "Replace", "Start nodes", "Also");
+        String said = Ran.run("audit", "--stopped", folder.toString()).flat();
+        assertInOrder(said, "1. On nodes 1, 2 and 3: Leave Kafka stopped", "On node 2: Collect the node", "gone for good");
+        assertFalse(said.contains("Start node"), said);
     }
 
     /** Kafka shortens the name of a long topic when it renames the folder. */

@@ -149,7 +149,8 @@ class ExtremesTest {
             assertEquals(1, Stream.of(ran.flat().split(" ")).filter(word -> word.equals("node1/" + name)).count(),
                 name + "\n" + ran.out());
         }
-        assertTrue(ran.flat().contains("directory of a topic partition: only small files and batch headers are read (1)"),
+        assertTrue(ran.flat().contains("directory of a topic partition: only small files, batch headers and checksums are read "
+            + "(1)"),
             ran.flat());
     }
 

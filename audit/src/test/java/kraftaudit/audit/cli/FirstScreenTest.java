@@ -24,7 +24,7 @@ class FirstScreenTest {
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        unclean-2-elected | audit | Do not start broker 13 > Save the affected partition folders > Start broker 13 | start it.
+        unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
         controllers-lost | audit | No controller was copied > kraft-audit recover > Also | No problem
         scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
         reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > Without an old log | no obstacle
@@ -38,7 +38,7 @@ class FirstScreenTest {
         short-tail-after | incidents | broker 3 stopped sending heartbeats | rolling restart
         short-tail-before | audit | ACT NOW > The quorum has no leader > Also | It is over
         stale-survivor-gone-back | audit | DOWN > later leader epoch > orders-1 > kraft-audit recover | No problem
-        power-loss-collected | audit | Do not start nodes 1, 2 and 3 yet > Replace | no obstacle
+        power-loss-collected | audit | Do not start nodes 1, 2 and 3 yet > Leave Kafka stopped > kraft-audit collect | Start node
         """)
     void saysWhatHappened(String capture, String command, String inOrder, String never) {
         String said = Ran.run(command, Captures.folder(capture).toString()).flat();

@@ -1,15 +1,20 @@
 package kraftaudit.audit.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
+import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,12 +22,13 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the script for a real power loss, in which only node 2 kept all of orders-3. */
+/** Runs the script for a real power loss, after which the metadata logs of the controllers were unequal. */
 @DisabledOnOs(OS.WINDOWS)
 class FixScriptTest {
-    private static final String EXPORT = "4";
-    private static final String REPLACE = "5";
-    private static final String SEGMENT = "data/orders-3/00000000000000000000.log";
+    private static final String BLOCK = "4";
+    private static final String SAVE = "5";
+    private static final String INSTALL = "6";
+    private static final String LOG = "data/__cluster_metadata-0";
 
     @TempDir
     Path folder;
@@ -30,19 +36,26 @@ class FixScriptTest {
     @BeforeEach
     void writeTheScript() throws IOException {
         Samples.copy(Captures.folder("power-loss-before"), folder.resolve("nodes"));
-        Ran.run("partitions", folder.resolve("nodes").toString(), "--output", folder.resolve("fix").toString());
+        Ran.run("plan", folder.resolve("nodes").toString(), "--output", folder.resolve("fix").toString());
     }
 
     @Test
-    void theShortReplicaIsReplacedOnceAndKept() throws Exception {
-        long before = Files.size(segment(3));
-        exportAll();
-        assertTrue(fix(3, REPLACE).contains("done. What was saved"));
-        assertEquals(-1, Files.mismatch(segment(2), segment(3)));
-        assertTrue(fix(3, REPLACE).contains("done before"));
-        try (var kept = Files.find(folder.resolve("old"), 3, (path, any) -> path.endsWith(SEGMENT.replace("data/", "")))) {
-            assertEquals(before, Files.size(kept.findFirst().orElseThrow()));
-        }
+    void allControllersEndWithTheSameLogAndALaterAuditKnowsIt() throws Exception {
+        blockAll();
+        assertTrue(fix(1, SAVE).contains("saved"));
+        assertTrue(fix(1, INSTALL).contains("this controller has the repair"));
+        String halfway = Ran.run("plan", folder.resolve("nodes").toString()).flat();
+        assertTrue(halfway.contains("a repair was begun there and not finished")
+            && halfway.contains("Give the controller the last records"),
+            halfway);
+        fix(2, INSTALL);
+        fix(3, INSTALL);
+        assertTrue(fix(3, INSTALL).contains("done before") && fix(3, BLOCK).contains("done before"));
+        assertArrayEquals(log(1), log(2));
+        assertArrayEquals(log(1), log(3));
+        String later = Ran.run("plan", "--stopped", folder.resolve("nodes").toString()).flat();
+        assertTrue(later.contains("The repair is in the metadata log") && later.contains("Start nodes 1, 2 and 3"), later);
+        assertFalse(later.contains("complete replicas of") || later.contains("unclean leader election at"), later);
     }
 
     @Test
@@ -55,34 +68,50 @@ class FixScriptTest {
     }
 
     @Test
-    void aDryRunChangesNothing() throws Exception {
-        long before = Files.size(segment(3));
-        assertTrue(fix(2, "--dry-run " + EXPORT).contains("would run"));
-        String beforeExport = fix(3, "--dry-run " + REPLACE);
-        assertTrue(beforeExport.contains("would run") && beforeExport.contains("WOULD STOP"), beforeExport);
-        assertEquals(before, Files.size(segment(3)));
-        assertFalse(Files.exists(folder.resolve("old")) || Files.exists(folder.resolve("fix/replicas")));
+    void aDryRunChangesNothingAndAnOptionInTheWrongPlaceIsRefused() throws Exception {
+        byte[] before = log(1);
+        for (String step : List.of(BLOCK, SAVE, INSTALL)) {
+            assertTrue(fix(1, "--dry-run " + step).contains("would "));
+        }
+        assertTrue(fix(1, BLOCK + " --dry-run").startsWith("usage"));
+        assertArrayEquals(before, log(1));
+        assertFalse(Files.exists(folder.resolve("old")) || Files.exists(block(1)));
     }
 
     @Test
-    void itStopsOnTheWrongNodeWithoutTheExportsAndAfterAChange() throws Exception {
-        assertTrue(fix(4, REPLACE).contains("STOPPED: no log directory of this step is here"));
-        assertTrue(fix(3, REPLACE).contains("is missing or incomplete"));
-        exportAll();
-        Files.write(segment(3), new byte[1], StandardOpenOption.APPEND);
-        assertTrue(fix(3, REPLACE).contains("STOPPED: orders-3 has changed since it was copied"));
-        assertFalse(Files.exists(folder.resolve("old")));
+    void itStopsOnTheWrongNodeOutOfOrderWhileKafkaRunsAndAfterAChange() throws Exception {
+        assertTrue(fix(4, BLOCK).contains("STOPPED: no log directory of this step is here"));
+        assertTrue(fix(3, INSTALL).contains("STOPPED: first run the step that keeps the controllers from starting"));
+        try (FileChannel lock = FileChannel.open(folder.resolve("nodes/node3/data/.lock"), StandardOpenOption.WRITE)) {
+            lock.lock();
+            assertTrue(fix(3, BLOCK).contains("STOPPED: Kafka is running"));
+        }
+        Files.write(folder.resolve("nodes/node3").resolve(LOG).resolve("00000000000000000000.log"), new byte[1],
+            StandardOpenOption.APPEND);
+        assertTrue(fix(3, BLOCK).contains("STOPPED: the metadata log has changed since it was copied"));
+        assertFalse(Files.exists(folder.resolve("old")) || Files.exists(block(3)));
     }
 
-    private void exportAll() throws Exception {
+    private void blockAll() throws Exception {
         for (int node = 1; node <= 3; node++) {
-            String said = fix(node, EXPORT);
-            assertFalse(said.contains("STOPPED"), said);
+            String said = fix(node, BLOCK);
+            assertTrue(Files.exists(block(node)), said);
         }
     }
 
-    private Path segment(int node) {
-        return folder.resolve("nodes/node" + node).resolve(SEGMENT);
+    private Path block(int node) {
+        return folder.resolve("nodes/node" + node).resolve(LOG).resolve(MetadataRepair.BLOCK);
+    }
+
+    /** All segments of a metadata log, one after the other. */
+    private byte[] log(int node) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Stream<Path> files = Files.list(block(node).getParent())) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".log")).sorted().toList()) {
+                Files.copy(file, bytes);
+            }
+        }
+        return bytes.toByteArray();
     }
 
     private String fix(int node, String arguments) throws Exception {

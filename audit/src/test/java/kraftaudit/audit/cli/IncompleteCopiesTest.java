@@ -48,13 +48,14 @@ class IncompleteCopiesTest {
     }
 
     @Test
-    void oneVoterWithAnUnformattedDiskJoinsTheOldQuorumLast() throws IOException {
+    void oneVoterWithAnUnformattedDiskIsFormattedWhileTheOthersGetTheRepair() throws IOException {
         unpack("power-loss", "node2/data/");
         Files.createDirectory(folder.resolve("node2/data"));
         String said = audit();
-        assertTrue(said.contains("(_PmkTccWaRrNq6G4qRJkZQ) and --no-initial-controllers"), said);
-        assertTrue(said.contains("repeat the audit before you go on") && said.contains("Only then start node 2"), said);
-        assertFalse(said.contains("Copy the log directories too"), said);
+        assertTrue(said.contains("--cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers"), said);
+        assertTrue(said.contains("On nodes 1 and 3: Let only the complete replicas") && said.contains("Only then start node 2"),
+            said);
+        assertFalse(said.contains("Collect the node"), said);
     }
 
     @Test
@@ -69,7 +70,7 @@ class IncompleteCopiesTest {
     void aStoppedBrokerAloneIsNotStarted() throws IOException {
         unpack("unclean-election", "node1/", "node11/", "node12/");
         String said = audit();
-        assertTrue(said.contains("On broker 13: Leave it stopped") && said.contains("Start brokers 11 and 12,"), said);
+        assertTrue(said.contains("On broker 13: Leave it stopped") && !said.contains("Start broker"), said);
     }
 
     @Test
@@ -94,7 +95,7 @@ class IncompleteCopiesTest {
     @Test
     void aRecoveryDoesNotAskForFoldersThatAreThere() {
         String plan = Ran.run("recover", sample("formatted-again").toString(), "--from=node11", "--voters", "1", "--plan").flat();
-        assertTrue(plan.contains("On broker 12: Keep the copy"), plan);
+        assertTrue(plan.contains("On broker 12: Give each folder its name back"), plan);
         assertFalse(plan.contains("Copy the whole log directories too"), plan);
     }
 

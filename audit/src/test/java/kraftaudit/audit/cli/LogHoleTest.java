@@ -49,7 +49,8 @@ class LogHoleTest {
 
     private void assertCutAt(long expected, boolean goesOn) {
         String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
-        assertEquals(goesOn, said.contains("Do not start broker 2: it would cut orders-3 at offset " + expected + ","), said);
+        // Only this replica goes on to offset 741.
+        assertEquals(goesOn, said.matches(".*No complete replica has [^.]*orders-3 offsets [^.;]*741.*"), said);
         Matcher end = END.matcher(said);
         assertEquals(expected, end.find() ? Long.parseLong(end.group(1)) : 0, said);
     }
@@ -78,12 +79,13 @@ class LogHoleTest {
     }
 
     @Test
-    void aReplicaWithAHoleIsSavedAndNotCopiedOverTheOthers() throws IOException {
+    void aReplicaWithAHoleDoesNotLeadAndItsEndIsSaved() throws IOException {
         zero(1, 1);
         String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
         assertTrue(said.contains("best replica on broker 1"), said);
-        assertTrue(said.contains("On node 2: Save the folders whose logs have a hole"), said);
-        assertTrue(said.contains("orders-3 are missing, or lie behind a hole in a log"), said);
+        assertTrue(said.contains("2: Save the messages that Kafka cannot keep") && said.contains("orders-3 offsets 596 to 741"),
+            said);
+        assertFalse(said.matches(".*LOST [^.]*orders-3.*"), "what can still be saved is not lost: " + said);
     }
 
     @Test
@@ -92,7 +94,7 @@ class LogHoleTest {
         Path folder = out.resolve("second try");
         String said = Ran.run("partitions", "--stopped", "--output", folder.toString(), capture.toString()).flat();
         assertTrue(said.contains("Its commands call this folder fix"), said);
-        assertTrue(Files.readString(folder.resolve("fix.sh")).contains("cp -Rp ./orders-3"));
+        assertTrue(Files.readString(folder.resolve("fix.sh")).contains("save orders-3 596 "));
     }
 
     @Test

@@ -136,7 +136,8 @@ class OnePlanTest {
                     case "START", "START_LAST" -> assertTrue(!held.contains(node) && started.add(node), plan.toString());
                     default -> { }
                 }
-                boolean needsItDown = Set.of("STOP", "HOLD", "KEEP_DOWN", "REPAIR_FILES", "REPLACE_REPLICAS").contains(action);
+                boolean needsItDown = Set.of("STOP", "HOLD", "KEEP_DOWN", "REPAIR_FILES", "BLOCK_CONTROLLERS", "REPAIR_METADATA")
+                    .contains(action);
                 assertFalse(needsItDown && started.contains(node), plan.toString());
             }
             Matcher until = UNTIL.matcher(step.path("text").asText());

@@ -103,7 +103,7 @@ class PartitionsTest {
         unclean-2-elected | incidents | at most 263 committed messages (still in node13/data)
         unclean-3-truncated | incidents | the files no longer tell
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
-        unclean-1-offline | partitions | Start broker 13
+        unclean-1-offline | partitions | Do not start brokers 11, 12 and 13 yet
         unclean-2-elected/node13 | partitions | broker 13: unknown
         reformatted-1-one-copy-left | partitions | Stop the controllers now
         unclean-without-gap | audit | unknown without the partition folders

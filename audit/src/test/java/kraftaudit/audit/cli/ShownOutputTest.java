@@ -77,10 +77,10 @@ class ShownOutputTest {
     /** Runs the tutorial's calls of fix.sh as they are printed. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void theRepairInTheTutorialLeavesOnePartition(@TempDir Path folder) throws Exception {
+    void theRepairInTheTutorialLetsNoShortReplicaLead(@TempDir Path folder) throws Exception {
         String practice = folder.resolve("practice").toString();
         Captures.unpack(Samples.folder("emergencies").resolve("power-loss.tar.xz"), Path.of(practice));
-        Ran.run("partitions", practice, "--stopped", "--output", folder.resolve("fix").toString());
+        Ran.run("plan", practice, "--stopped", "--output", folder.resolve("fix").toString());
 
         List<String> commands = Files.readAllLines(Samples.all().resolveSibling("docs/tutorial.md")).stream()
             .filter(line -> line.contains("DATA=practice")).toList();
@@ -89,7 +89,7 @@ class ShownOutputTest {
         String printed = new String(shell.getInputStream().readAllBytes());
         assertEquals(0, shell.waitFor(), printed);
 
-        String headline = Ran.run("audit", practice, "--stopped").lines().get(0);
-        assertTrue(headline.endsWith("in 1 partition."), headline);
+        String said = Ran.run("audit", practice, "--stopped").flat();
+        assertTrue(said.contains("The repair is in the metadata log") && !said.contains("Kafka can elect"), said);
     }
 }

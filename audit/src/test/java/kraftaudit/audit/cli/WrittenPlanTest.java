@@ -25,7 +25,7 @@ class WrittenPlanTest {
 
     @Test
     void itsCommandsKeepTheOptionsOfTheAudit() throws IOException {
-        assertTrue(Files.readString(fix.resolve("PLAN.md")).contains("kraft-audit partitions COPIES --stopped --output fix"));
+        assertTrue(Files.readString(fix.resolve("PLAN.md")).contains("kraft-audit plan COPIES --stopped --output fix"));
     }
 
     /** Kafka's producer snapshots in these folders are at offsets 6 and 1. */

@@ -95,7 +95,8 @@ final class Clients implements AutoCloseable {
         Map<Integer, List<Integer>> assignment = partitions().stream().filter(partition -> partition.topic().equals(topic))
             .collect(Collectors.toMap(TopicPartition::partition, partition -> IntStream.range(0, replicas)
                 .mapToObj(i -> brokers.get((partition.partition() + i) % brokers.size())).toList()));
-        NewTopic wanted = new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", Integer.toString(replicas - 1)));
+        NewTopic wanted = new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", Integer.toString(replicas - 1),
+            "segment.ms", topic.equals(ORDERS) ? "4000" : "3600000"));
         await(topic + " exists", () -> {
             if (!admin.listTopics().names().get().contains(topic)) {
                 admin.createTopics(List.of(wanted)).all().get();
@@ -128,10 +129,6 @@ final class Clients implements AutoCloseable {
         return admin.describeCluster().nodes().get().size() == brokers.size()
             && admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get()).allTopicNames()
                 .get().values().stream().flatMap(topic -> topic.partitions().stream()).allMatch(test);
-    }
-
-    boolean isEveryPartitionLed() throws Exception {
-        return everyPartition(partition -> partition.leader() != null);
     }
 
     void awaitInSync() throws Exception {

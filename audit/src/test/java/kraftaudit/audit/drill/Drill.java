@@ -52,8 +52,9 @@ public final class Drill {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         Disaster disaster = Disaster.values()[seed / 2 % Disaster.values().length];
         boolean dynamic = random.nextInt(3) > 0 && !kafka.isBefore39();
-        Layout layout = seed % 2 == 0 ? new Layout(List.of(1, 2, 3), List.of(1, 2, 3), dynamic)
-            : new Layout(List.of(1), List.of(11, 12, 13), dynamic);
+        boolean unclean = random.nextInt(5) == 0;
+        Layout layout = seed % 2 == 0 ? new Layout(List.of(1, 2, 3), List.of(1, 2, 3), dynamic, unclean)
+            : new Layout(List.of(1), List.of(11, 12, 13), dynamic, unclean);
         Instant begun = Instant.now();
         List<String> wrong = new ArrayList<>();
         String told;
@@ -68,7 +69,7 @@ public final class Drill {
             told = String.join(", ", drill.faults.story()) + "; " + String.join("; ", drill.report);
         }
         System.out.printf("%s %s seed %d, %s %s, %d s: %s%n", wrong.isEmpty() ? "passed" : "FAILED", kafka.version(), seed,
-            layout.isCombined() ? "combined" : "separate", dynamic ? "dynamic" : "static",
+            layout.isCombined() ? "combined" : "separate", (dynamic ? "dynamic" : "static") + (unclean ? " unclean" : ""),
             Duration.between(begun, Instant.now()).toSeconds(), told);
         wrong.forEach(fault -> System.out.println("    " + fault + " (see " + work + ")"));
         return wrong.isEmpty();
@@ -98,6 +99,7 @@ public final class Drill {
         machines.kill(machines.layout().nodes());
         Path after = machines.capture("after");
         wrong.addAll(judge.ofAfterwards(Operator.ask("audit", before.toString(), after.toString()).get("diagnoses")));
+        wrong.addAll(judge.ofReplicas(after));
         wrong.addAll(processes(after));
         return wrong;
     }

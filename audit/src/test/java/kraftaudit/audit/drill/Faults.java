@@ -2,7 +2,6 @@ package kraftaudit.audit.drill;
 
 import java.io.StringReader;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +65,12 @@ final class Faults {
         clients.awaitWrites(FIRST_ORDERS);
         story.add(disaster + " " + victim);
         switch (disaster) {
-            case POWER_LOSS -> powerLoss(machines.layout().nodes());
+            case POWER_LOSS -> {
+                powerLoss(machines.layout().nodes());
+                if (random.nextInt(3) == 0) {
+                    comeBackAlone(victim);
+                }
+            }
             case RACK_LOSS -> powerLoss(brokers.stream().filter(id -> id != victim || !machines.layout().isCombined()).toList());
             case EMPTIED_DISK -> replaceDisk(victim, "mkdir " + machines.data(victim));
             case RESTORED_DISK -> replaceDisk(victim, "mv snapshot " + machines.data(victim));
@@ -135,22 +139,33 @@ final class Faults {
         }
     }
 
-    /** The nodes die at once, and about half of their partitions lose 2 to 50 batches. Some lose one of their last pages. */
+    /** The nodes die at once, and lose what they had not synced. */
     private void powerLoss(List<Integer> nodes) throws Exception {
         machines.kill(nodes);
         clients.stopWriting();
+        LostWrites.Kind kind = any(List.of(LostWrites.Kind.values()));
+        boolean metadataToo = !machines.layout().isCombined() && random.nextBoolean();
+        int twiceHit = random.nextInt(4) == 0 ? any(nodes.stream().filter(brokers::contains).toList()) : -1;
+        story.add(kind + (metadataToo ? " with METADATA_TAILS" : ""));
         // The files differ from run to run, and must not change what the seed chooses later.
         Random cuts = new Random(random.nextLong());
-        for (int node : nodes) {
-            for (Path segment : Segments.below(machines.data(node))) {
-                if (cuts.nextBoolean()) {
-                    Segments.cut(segment, 2 + cuts.nextInt(49), cuts.nextInt(8) == 0);
-                }
-                if (cuts.nextInt(6) == 0) {
-                    Segments.losePage(segment, cuts.nextInt(3));
-                }
+        for (int node : nodes.stream().filter(brokers::contains).toList()) {
+            LostWrites lost = new LostWrites(machines.data(node), cuts);
+            lost.inPartitions(kind);
+            if (metadataToo) {
+                lost.inMetadataLog();
+            }
+            if (node == twiceHit) {
+                story.add(lost.secondDefect(Clients.ORDERS + "-1") + " " + node);
             }
         }
+    }
+
+    /** One node comes back by itself, and waits for a quorum. */
+    private void comeBackAlone(int node) throws Exception {
+        story.add("COMES_BACK " + node);
+        machines.start(node);
+        machines.awaitLogged(node, "Completed transition");
     }
 
     private void replaceDisk(int victim, String command) throws Exception {

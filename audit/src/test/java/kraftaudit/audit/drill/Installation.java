@@ -13,7 +13,7 @@ record Installation(String version, Path home) {
     private static final Map<String, List<String>> TOOLS = Map.of(
         "storage", List.of("kafka.tools.StorageTool"),
         "topics", List.of("org.apache.kafka.tools.TopicCommand", "kafka.admin.TopicCommand"),
-        "leader-election", List.of("org.apache.kafka.tools.LeaderElectionCommand", "kafka.admin.LeaderElectionCommand"),
+        "configs", List.of("org.apache.kafka.tools.ConfigCommand", "kafka.admin.ConfigCommand"),
         "metadata-quorum", List.of("org.apache.kafka.tools.MetadataQuorumCommand"));
     private static final String JAVA = "java -Xmx400m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
@@ -27,7 +27,7 @@ record Installation(String version, Path home) {
         script(bin.resolve("kafka-server-start.sh"), environment + "folder=$(dirname \"$2\")\n" + JAVA + logging
             + " -Dlogs=\"$folder/logs\" kafka.Kafka \"$2\" >/dev/null 2>&1 </dev/null &\necho $! >\"$folder.pid\"\n");
         for (Map.Entry<String, List<String>> tool : TOOLS.entrySet()) {
-            String main = tool.getValue().get(kafka.isBefore39() ? tool.getValue().size() - 1 : 0);
+            String main = tool.getValue().get(kafka.hasOldClass(tool.getKey()) ? tool.getValue().size() - 1 : 0);
             script(bin.resolve("kafka-" + tool.getKey() + ".sh"), environment + "exec " + JAVA + " " + main + " \"$@\"\n");
         }
         return kafka;
@@ -40,6 +40,10 @@ record Installation(String version, Path home) {
     /** Such a release has neither a dynamic quorum nor directory ids. */
     boolean isBefore39() {
         return version.matches("3\\.[0-8]\\..*");
+    }
+
+    private boolean hasOldClass(String tool) {
+        return tool.equals("configs") ? version.compareTo("4.4") < 0 : isBefore39();
     }
 
     private String logging() {

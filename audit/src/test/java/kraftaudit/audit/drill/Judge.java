@@ -1,6 +1,8 @@
 package kraftaudit.audit.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,19 @@ record Judge(Map<String, TopicPartition> acknowledged, Set<String> onDisk, Set<S
         complain(faults, "a loss was reported afterwards, but nothing is lost in ", named(diagnoses, "LOST"::equals), losing());
         complain(faults, "the first capture shows a loss that is not reported in ", partitions(onDisk::contains),
             named(diagnoses, Set.of("LOST", "UNCERTAIN")::contains));
+        return faults;
+    }
+
+    /** Any replica can become the leader later, so each has to hold what consumers could read, unless that was saved. */
+    List<String> ofReplicas(Path capture) throws IOException {
+        List<String> faults = new ArrayList<>();
+        for (Path folder : Segments.below(capture).stream().map(Path::getParent).distinct().toList()) {
+            Set<String> held = Segments.messages(folder);
+            if (readable.stream().anyMatch(message -> folder.endsWith(String.valueOf(acknowledged.get(message)))
+                && !held.contains(message) && !saved.contains(message))) {
+                faults.add(capture.relativize(folder) + " is in sync, and lacks messages");
+            }
+        }
         return faults;
     }
 

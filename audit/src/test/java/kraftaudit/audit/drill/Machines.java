@@ -30,8 +30,11 @@ final class Machines implements AutoCloseable {
     private final Map<Integer, Set<Long>> started = new TreeMap<>();
     private final Map<Integer, List<String>> endings = new TreeMap<>();
 
-    /** @param dynamic whether the log holds the voters */
-    record Layout(List<Integer> controllers, List<Integer> brokers, boolean dynamic) {
+    /**
+     * @param dynamic whether the log holds the voters
+     * @param unclean whether unclean leader election is on by default
+     */
+    record Layout(List<Integer> controllers, List<Integer> brokers, boolean dynamic, boolean unclean) {
 
         List<Integer> nodes() {
             return Stream.concat(controllers.stream(), brokers.stream()).distinct().toList();
@@ -136,6 +139,7 @@ final class Machines implements AutoCloseable {
             String.join(",", listeners.keySet()), "listeners", String.join(",", listeners.values())));
         settings.put(layout.dynamic() ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters", layout.controllers()
             .stream().map(id -> (layout.dynamic() ? "" : id + "@") + controllerAddress(id)).collect(Collectors.joining(",")));
+        settings.put("unclean.leader.election.enable", Boolean.toString(layout.unclean()));
         if (layout.dynamic()) {
             settings.put("advertised.listeners", settings.get("listeners"));
         }
@@ -173,6 +177,22 @@ final class Machines implements AutoCloseable {
         return process(node).isPresent();
     }
 
+    /** Starts a node that has to refuse, and to say why. */
+    void startInVain(int node, String reason) throws Exception {
+        start(node);
+        awaitLogged(node, reason);
+        Clients.await("node " + node + " has refused to start", () -> !isRunning(node));
+        endings(node).add("FAILED_START");
+    }
+
+    /** Waits until the last process of a node has logged some words. */
+    void awaitLogged(int node, String words) throws Exception {
+        Clients.await("node " + node + " has logged " + words, () -> {
+            String[] processes = Files.readString(folder(node).resolve("logs/server.log")).split("Registered signal handlers");
+            return processes.length > starts(node) && processes[starts(node)].contains(words);
+        });
+    }
+
     /** How many processes a node has had. */
     int starts(int node) throws IOException {
         process(node);
@@ -207,17 +227,24 @@ final class Machines implements AutoCloseable {
 
     /** All at the same moment. */
     void kill(List<Integer> nodes) throws Exception {
+        List<ProcessHandle> killed = new ArrayList<>();
         for (int node : nodes) {
             if (isRunning(node)) {
                 endings(node).add("VANISHED");
-                process(node).ifPresent(ProcessHandle::destroyForcibly);
+                process(node).filter(ProcessHandle::destroyForcibly).ifPresent(killed::add);
             }
         }
-        for (int node : nodes) {
-            while (isRunning(node)) {
+        // A process loses its command line before its threads have ended and its locks are released.
+        for (ProcessHandle process : killed) {
+            while (hasThreads(process)) {
                 Thread.sleep(50);
             }
         }
+    }
+
+    private static boolean hasThreads(ProcessHandle process) {
+        String[] threads = Path.of("/proc", Long.toString(process.pid()), "task").toFile().list();
+        return threads != null && threads.length > 1;
     }
 
     /** Runs commands as a person would on the machine of a node, and returns what they print. */
@@ -226,7 +253,7 @@ final class Machines implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", commands).directory(work.toFile()).redirectErrorStream(true)
             .redirectOutput(printed.toFile());
         builder.environment().putAll(Map.of("KAFKA", kafka.home().toString(), "CONFIG", config(node).toString(), "OLD",
-            old().toString(), "RECOVERED", work.resolve("recovered").toString()));
+            old().toString(), "BROKER", bootstrap(), "RECOVERED", work.resolve("recovered").toString()));
         Process process = builder.start();
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
             process.destroyForcibly();

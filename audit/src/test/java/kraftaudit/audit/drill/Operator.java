@@ -1,10 +1,12 @@
 package kraftaudit.audit.drill;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -18,17 +20,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.audit.cli.Terminal;
+import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.recover.PrintedPlan;
 
 /** Asks the product without options, and does what its plan says. */
 final class Operator {
 
-    private static final Pattern PRODUCT = Pattern.compile("kraft-audit (\\w+) \\S+ (.*)");
+    private static final Pattern PRODUCT = Pattern.compile("kraft-audit (\\w+) COPIES (.*)");
+
+    private static final int MOST_PLANS = 4;
 
     private final Machines machines;
     private final Clients clients;
     private final Random random;
+    /** Whether the product gets only the archives of {@code collect}, and not the directories. */
+    private final boolean collects;
+    private final List<String> done = new ArrayList<>();
     private Path capture;
+    private List<String> options = List.of();
     private final List<JsonNode> diagnoses = new ArrayList<>();
 
     Operator(Machines machines, Clients clients, Random random, Path capture) {
@@ -36,6 +46,7 @@ final class Operator {
         this.clients = clients;
         this.random = random;
         this.capture = capture;
+        collects = random.nextBoolean();
     }
 
     static JsonNode ask(String... arguments) throws IOException {
@@ -61,59 +72,109 @@ final class Operator {
         return capture;
     }
 
-    /** Returns the actions of the plan. A node that still ran when it was copied can have gone on, and the script says so. */
+    /** Returns what was done. A hold, or a node that has gone on since it was copied, calls for new copies and a new plan. */
     List<String> followPlan() throws Exception {
-        try {
-            return askAndFollow();
-        } catch (IllegalStateException stopped) {
-            if (!stopped.getMessage().contains("copy the nodes again and repeat the audit")) {
-                throw stopped;
+        for (int plans = 1; !askAndFollow(); plans++) {
+            if (plans == MOST_PLANS) {
+                throw new IllegalStateException("the plans do not end: " + done);
             }
-            Files.move(machines.work().resolve("fix"), machines.work().resolve("first-fix"));
+            if (Files.exists(machines.work().resolve("fix"))) {
+                Files.move(machines.work().resolve("fix"), machines.work().resolve("fix-" + plans));
+            }
+            done.add("|");
             diagnoses.clear();
-            capture = machines.capture("again");
-            return askAndFollow();
+            capture = machines.capture("again-" + plans);
+        }
+        return done;
+    }
+
+    private Path copies() {
+        return collects ? Path.of(capture + "-archives") : capture;
+    }
+
+    private void collect() throws IOException {
+        done.add("COLLECT");
+        for (int node : machines.layout().nodes()) {
+            StringWriter err = new StringWriter();
+            try (OutputStream out = Files.newOutputStream(Files.createDirectories(copies()).resolve("node" + node + ".tar"))) {
+                assertEquals(0, CommandLineTool.run(new String[] {"collect", machines.data(node).toString()}, out,
+                    new PrintWriter(err), Terminal.NONE), err::toString);
+            }
         }
     }
 
-    private List<String> askAndFollow() throws Exception {
-        JsonNode answer = ask("audit", capture.toString());
+    /** False if the nodes have to be copied again. */
+    private boolean askAndFollow() throws Exception {
+        if (collects) {
+            collect();
+        }
+        String[] audit = Stream.concat(Stream.of("audit", copies().toString()), options.stream()).toArray(String[]::new);
+        JsonNode answer = ask(audit);
         answer.get("diagnoses").forEach(diagnoses::add);
-        Files.writeString(machines.work().resolve("audit.txt"), product(Stream.of("audit", capture.toString())));
+        Files.writeString(Path.of(capture + ".txt"), product(Stream.of(audit)));
         List<String> actions = answer.get("plan").findValuesAsText("action");
         if (actions.contains("RECOVER_QUORUM")) {
-            return recover(answer.get("plan").get(actions.indexOf("RECOVER_QUORUM")));
+            done.add("RECOVER_QUORUM");
+            done.addAll(recover(answer.get("plan").get(actions.indexOf("RECOVER_QUORUM"))));
+            return true;
         }
-        for (JsonNode step : answer.get("plan")) {
-            follow(step);
+        try {
+            for (JsonNode step : answer.get("plan")) {
+                done.add(step.get("action").asText());
+                if (!follow(step)) {
+                    return false;
+                }
+            }
+        } catch (IllegalStateException stopped) {
+            if (stopped.getMessage().contains("copy the nodes again and repeat the audit")) {
+                return false;
+            }
+            throw stopped;
         }
-        return actions;
+        if (actions.contains("HOLD")) {
+            throw new IllegalStateException("the plan leaves the cluster down: " + answer.get("plan"));
+        }
+        return true;
     }
 
-    private void follow(JsonNode step) throws Exception {
+    /** False if the step asks for a new plan. */
+    private boolean follow(JsonNode step) throws Exception {
         List<Integer> nodes = new ArrayList<>();
         step.get("nodes").forEach(node -> nodes.add(node.asInt()));
         switch (step.get("action").asText()) {
-            case "HOLD", "STOP" -> throw new IllegalStateException("the plan leaves the cluster down: " + step.get("text"));
-            case "KEEP_DOWN" -> {
+            case "STOP", "KEEP_DOWN" -> {
                 for (int node : nodes) {
                     machines.shutDown(node);
                 }
             }
             case "START", "START_LAST" -> start(nodes);
-            case "WAIT" -> {
-                Clients.await("the quorum has a leader", () -> clients.admin().describeMetadataQuorum().quorumInfo().get()
-                    .leaderId() >= 0);
-                for (JsonNode command : step.get("commands")) {
-                    run(machines.layout().nodes().subList(0, 1), command.asText());
+            case "WAIT" -> Clients.await("the quorum has a leader",
+                () -> clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId() >= 0);
+            case "CHECK" -> {
+                Matcher again = PRODUCT.matcher(step.get("commands").path(0).asText());
+                if (again.matches() && again.group(1).equals("plan")) {
+                    nameStoppedNodes();
+                    return false;
                 }
             }
             default -> {
                 for (JsonNode command : step.get("commands")) {
-                    run(nodes.isEmpty() ? machines.layout().nodes().subList(0, 1) : nodes, command.asText());
+                    run(step.get("action").asText(), nodes, command.asText());
                 }
             }
         }
+        return true;
+    }
+
+    /** The operator can see which nodes are down. */
+    private void nameStoppedNodes() throws IOException {
+        List<String> stopped = new ArrayList<>();
+        for (int node : machines.layout().nodes()) {
+            if (!machines.isRunning(node)) {
+                stopped.add(Integer.toString(node));
+            }
+        }
+        options = List.of("--stopped=" + String.join(",", stopped));
     }
 
     /** In an order of the seed's choice, and far enough apart for that order to count. */
@@ -128,27 +189,27 @@ final class Operator {
         }
     }
 
-    private void run(List<Integer> nodes, String command) throws Exception {
+    private void run(String action, List<Integer> nodes, String command) throws Exception {
         Matcher product = PRODUCT.matcher(command);
         if (product.matches()) {
             product(arguments(product, product.group(2).replace("--output fix", "--output " + machines.work().resolve("fix"))));
-        } else if (command.startsWith("kafka-leader-election.sh")) {
-            Clients.await("every partition has a leader", () -> {
-                if (clients.isEveryPartitionLed()) {
-                    return true;
-                }
-                machines.run(nodes.get(0), "$KAFKA/bin/" + command + " || :");
-                return false;
-            });
         } else if (command.contains("fix.sh")) {
-            for (int node : nodes) {
+            if (action.equals("FOLLOW_UP")) {
+                start(machines.layout().nodes());
+                clients.awaitInSync();
+            }
+            if (action.equals("REPAIR_METADATA") && random.nextInt(3) == 0) {
+                done.add("INTERRUPTED");
+                machines.startInVain(nodes.get(0), MetadataRepair.BLOCK.replace(".log", ""));
+            }
+            for (int node : nodes.isEmpty() ? machines.layout().nodes().subList(0, 1) : nodes) {
                 machines.run(node, command.replace("/path/outside/log-dirs", machines.old().toString()));
             }
         }
     }
 
-    private Stream<String> arguments(Matcher product, String options) {
-        return Stream.concat(Stream.of(product.group(1), capture.toString()), Stream.of(options.split(" ")));
+    private Stream<String> arguments(Matcher product, String more) {
+        return Stream.concat(Stream.of(product.group(1), copies().toString()), Stream.of(more.split(" ")));
     }
 
     /** The disks are gone for good, so the operator accepts what may be lost with them. */

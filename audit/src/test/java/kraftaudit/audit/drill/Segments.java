@@ -85,6 +85,18 @@ final class Segments {
         }
     }
 
+    /** The file keeps its length, but its last batches are zeros. */
+    static void zeroTail(Path segment, int lost) throws IOException {
+        long length = Files.size(segment);
+        cut(segment, lost, false);
+        Files.write(segment, new byte[(int) (length - Files.size(segment))], StandardOpenOption.APPEND);
+    }
+
+    /** How many batches of a segment end above an offset. */
+    static int batchesAbove(Path segment, long offset) throws IOException {
+        return (int) batches(segment).stream().filter(batch -> batch.baseOffset() >= offset).count();
+    }
+
     /** Fills a page with zeros, as a power loss does if later pages reached the disk first. The last full one is page 0. */
     static void losePage(Path segment, int fromEnd) throws IOException {
         long page = Files.size(segment) / PAGE - 1 - fromEnd;

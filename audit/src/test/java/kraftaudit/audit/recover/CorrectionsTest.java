@@ -11,6 +11,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.repair.BatchEncoder;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.written.DataValues;
 import org.apache.kafka.common.Uuid;
@@ -32,19 +33,19 @@ final class CorrectionsTest {
     void theRecordsHaveTheBytesThatKafkaWrites() {
         assertArrayEquals(DataValues.of(new AbortTransactionRecord(), 0), BatchEncoder.abortTransaction());
         assertArrayEquals(DataValues.of(new ProducerIdsRecord().setBrokerId(-1).setNextProducerId(1L << 50), 0),
-            BatchEncoder.producerIds(1L << 50));
+            BatchEncoder.producerIds(-1, 1L << 50));
         assertArrayEquals(DataValues.of(new PartitionChangeRecord().setTopicId(new Uuid(3, 4)).setPartitionId(5).setLeader(-1),
             0),
             BatchEncoder.leaderChange(new DirectoryId(3, 4), 5, -1));
     }
 
     @Test
-    void aStaleSurvivorGetsTheCompleteReplicasAndHigherEpochs() throws Exception {
+    void aStaleSurvivorLeadsNothingAndGetsHigherEpochs() throws Exception {
         RecoveryPlan plan = plan("stale-survivor");
-        List<PlanStep> steps = PlanDocument.of(plan).plan();
-        List<String> actions = steps.stream().map(PlanStep::action).toList();
-        assertEquals(List.of(1), steps.get(actions.indexOf("REPLACE_REPLICAS")).nodes());
-        assertTrue(actions.indexOf("REPLACE_REPLICAS") < actions.indexOf("START"));
+        // Node 1 died early, and the others went on taking messages.
+        assertEquals(3, plan.preparation().repair().elections().size());
+        plan.preparation().repair().elections().values().forEach(election -> assertEquals(List.of(2, 3),
+            election.isr().stream().sorted().toList()));
         assertFalse(plan.preparation().corrections().raises().isEmpty());
         assertTrue(plan.preparation().corrections().nextProducerId().orElseThrow() > 1_000_000_000L);
         assertTrue(PlanText.markdown(plan).lines().count() <= 120);

@@ -34,6 +34,7 @@ final class PlanStepsTest {
     private static final String LOG = "__cluster_metadata-0";
     private static final String PLACE = "Put the new";
     private static final String START = "Start ";
+    private static final String TAKE_BACK = "Give each folder";
     private static final String REJOIN = "Only then start";
 
     @TempDir
@@ -122,6 +123,8 @@ final class PlanStepsTest {
     void goingBackIsRefusedOnceAPartitionHasTakenMessages() throws Exception {
         recover("reformatted-1-one-copy-left", "1");
         Map<String, String> node = node(12, "node12/data1", "node12/data2");
+        refuses(node, command(REJOIN), "has not been done on this node");
+        works(node, command(TAKE_BACK));
         works(node, command(REJOIN));
         changesNothing(node, PrintedPlan.back("stop"), "");
         Files.writeString(folder.resolve("the nodes/node12/data1/solo-1/00000000000000000000.log"), "more",
@@ -175,7 +178,7 @@ final class PlanStepsTest {
         recover("reformatted-1-one-copy-left", "1");
         List<Map<String, String>> nodes = List.of(node(1, "node1/data"), node(11, "node11/data"),
             node(12, "node12/data1", "node12/data2"));
-        List<String> moving = List.of(command(PLACE), command(REJOIN), PrintedPlan.back("restore"));
+        List<String> moving = List.of(command(PLACE), command(TAKE_BACK), command(REJOIN), PrintedPlan.back("restore"));
         Random random = new Random(1);
         List<Integer> missing = new ArrayList<>(files("the nodes").values());
         for (int i = 0; i < 25; i++) {
@@ -187,20 +190,21 @@ final class PlanStepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"solo", "so"})
+    @ValueSource(strings = {"signups", "si"})
     void strayFoldersComeBackUnderTheNameOfTheirTopicAndWithoutTheirIndexes(String shortened) throws Exception {
         recover("reformatted-1-one-copy-left", "1");
         Map<String, String> node = node(12, "node12/data1", "node12/data2");
-        String ending = "-1.be5e5253f1ee4aa2afedabaa348b3c07-stray";
-        Map<String, Integer> solo = files("the nodes/node12/data1/solo" + ending);
-        assertTrue(solo.keySet().removeIf(file -> file.endsWith("index")));
+        works(node, command(TAKE_BACK));
+        String ending = "-0.b2f928ac80334ce1a77a9df9133408f1-stray";
+        Map<String, Integer> signups = files("the nodes/node12/data1/signups" + ending);
+        assertTrue(signups.keySet().removeIf(file -> file.endsWith("index")));
         Path disk = folder.resolve("the nodes/node12/data1");
-        Files.move(disk.resolve("solo" + ending), disk.resolve(shortened + ending));
-        works(node, "cd 'the nodes/node12/data2'; mkdir solo-1; echo 'topic_id: another' >solo-1/partition.metadata");
+        Files.move(disk.resolve("signups" + ending), disk.resolve(shortened + ending));
+        works(node, "cd 'the nodes/node12/data2'; mkdir signups-0; echo 'topic_id: another' >signups-0/partition.metadata");
         works(node, command(REJOIN));
         works(node, command(REJOIN));
-        assertEquals(solo, files("the nodes/node12/data1/solo-1"));
-        works(node, "grep another 'the nodes'/node12/data2/*-1.*-stray/partition.metadata");
+        assertEquals(signups, files("the nodes/node12/data1/signups-0"));
+        works(node, "grep another 'the nodes'/node12/data2/*-0.*-stray/partition.metadata");
     }
 
     @ParameterizedTest
@@ -208,24 +212,22 @@ final class PlanStepsTest {
         "node.id=12\nlog.dirs=@/data1,@/data2\nlog.dir=@/data1", "node.id=${env:NODE_ID}\nlog.dirs=@/data1,@/data2"})
     void settingsAreReadAsKafkaReadsThem(String settings) throws Exception {
         recover("reformatted-1-one-copy-left", "1");
+        works(node(12, "node12/data1", "node12/data2"), command(TAKE_BACK));
         Map<String, String> node = node(12, "node12/data1");
         Files.writeString(Path.of(node.get("CONFIG")), settings.replace("@", folder + "/the nodes/node12"));
-        works(node, "mv 'the nodes'/node12/data1/solo-1.*-stray 'the nodes/node12/data2/'\n" + command(REJOIN));
-        assertTrue(Files.isDirectory(folder.resolve("the nodes/node12/data2/solo-1")));
-        works(node, "! ls -d 'the nodes'/node12/data?/solo-1.*-stray");
+        works(node, "mv 'the nodes'/node12/data1/signups-0.*-stray 'the nodes/node12/data2/'\n" + command(REJOIN));
+        assertTrue(Files.isDirectory(folder.resolve("the nodes/node12/data2/signups-0")));
+        works(node, "! ls -d 'the nodes'/node12/data?/signups-0.*-stray");
     }
 
     @Test
-    void aStaleSurvivorStartsOnlyWithTheCompleteReplicas() throws Exception {
+    void aStaleSurvivorNeedsNoReplicaFromTheOthers() throws Exception {
         recover("stale-survivor", "1");
         Map<String, String> survivor = node(1, "node1/data");
+        Map<String, Integer> partition = files("the nodes/node1/data/orders-0");
         works(survivor, command(PLACE));
-        refuses(survivor, command(START), "has not been done on this node");
-        for (int id : plan.step("Export").nodes()) {
-            works(node(id, "node" + id + "/data"), command("Export"));
-        }
-        works(survivor, command("Replace"));
         works(survivor, command(START));
+        assertEquals(partition, files("the nodes/node1/data/orders-0"));
     }
 
     @Test

@@ -26,7 +26,7 @@ public enum FileKind {
     LOCK(false, "lock file: says nothing about the time of the copy"),
     DELETED(false, "renamed for deletion"),
     TEMPORARY(false, "left over from a write or rename that did not finish"),
-    TOPIC_DIRECTORY(false, "directory of a topic partition: only small files and batch headers are read"),
+    TOPIC_DIRECTORY(false, "directory of a topic partition: only small files, batch headers and checksums are read"),
     SYMBOLIC_LINK(false, "symbolic link: not followed"),
     UNREADABLE(false, "not readable"),
     ALMOST(false, "the name is almost that of a metadata log file"),

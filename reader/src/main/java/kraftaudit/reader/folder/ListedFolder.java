@@ -19,6 +19,7 @@ public final class ListedFolder {
     private final Map<Long, TimeEntry> firstEntries = new HashMap<>();
     private final Map<Long, TimeEntry> lastEntries = new HashMap<>();
     private Optional<Sums> sums = Optional.empty();
+    private Optional<RecoveredLog> verified = Optional.empty();
 
     /** A segment, or one of the last two time indexes. */
     public record File(String name, long length) {
@@ -63,6 +64,7 @@ public final class ListedFolder {
                 long[] bytes = Stream.of(rest.split(" ")).mapToLong(ListedFolder::length).toArray();
                 sums = Optional.of(new Sums(bytes[0], bytes[1], bytes[2], bytes[3]));
             }
+            case "verified" -> verified = Optional.of(RecoveredLog.of(rest));
             case "unread" -> unread.add(rest);
             default -> {
                 // A later version of the script may write more.
@@ -103,6 +105,11 @@ public final class ListedFolder {
 
     public List<Owner> owners() {
         return Collections.unmodifiableList(owners);
+    }
+
+    /** Only {@code kraft-audit collect PATH} notes this; the script reads no segment. */
+    public Optional<RecoveredLog> verified() {
+        return verified;
     }
 
     /** Empty if an older version of the script wrote the listing. */

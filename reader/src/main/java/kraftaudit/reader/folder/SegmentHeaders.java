@@ -5,18 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.zip.CRC32C;
 import kraftaudit.reader.batch.BatchHeader;
 
 /** Moves over the batch headers of one segment of a topic. It parses none of the records between them. */
 public final class SegmentHeaders implements AutoCloseable {
     private static final int MAGIC_AT = 16;
-    private static final int CRC_AT = 17;
     private static final int MAX_TIMESTAMP_AT = 35;
     private static final int PRODUCER_AT = 43;
     private static final int TRANSACTIONAL = 0x10;
     private static final int INDEX_ENTRY = 8;
-    private static final int CHUNK = 1 << 16;
 
     private final Path folder;
     private final long base;
@@ -146,21 +143,6 @@ public final class SegmentHeaders implements AutoCloseable {
     private Optional<Header> stop(Flaw type) {
         flaw = Optional.of(type);
         return Optional.empty();
-    }
-
-    /** Whether the file has only zeros in {@code [from, to)}, or up to its end. */
-    public boolean isZero(long from, long to) throws IOException {
-        int count = (int) Math.max(0, Math.min(to, length) - from);
-        return file.read(from, count).flip().equals(ByteBuffer.allocate(count));
-    }
-
-    /** Whether the batch in {@code [from, to)} matches its checksum. */
-    public boolean checksumPasses(long from, long to) throws IOException {
-        CRC32C crc = new CRC32C();
-        for (long at = from + CRC_AT + Integer.BYTES; at < to; at += CHUNK) {
-            crc.update(file.read(at, (int) Math.min(CHUNK, to - at)).flip());
-        }
-        return (int) crc.getValue() == file.read(from + CRC_AT, Integer.BYTES).getInt(0);
     }
 
     public long position() {

@@ -2,6 +2,7 @@ package kraftaudit.reader.node;
 
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
@@ -27,7 +29,9 @@ public final class Disk {
     private final List<CapturedFile> files;
     private final Map<FileKind, List<CapturedFile>> byKind;
     private final boolean hasLog;
+    private final Map<String, RecoveredLog> listedLogs = new HashMap<>();
     private DiskContents contents;
+    private CrashedFolders crashed;
 
     /** @param scan empty for a directory that has neither meta.properties nor a metadata log */
     Disk(String label, Optional<DirectoryScan> scan, List<CapturedFile> seen) {
@@ -107,8 +111,33 @@ public final class Disk {
 
     public synchronized DiskContents contents() {
         if (contents == null) {
-            contents = DiskContents.read(this);
+            contents = DiskContents.read(this, listedLogs);
         }
         return contents;
+    }
+
+    /** Like {@link DiskContents#foldersAfterCrash}, but also with what {@code collect} verified. The segments are read once. */
+    public List<PartitionFolder> foldersAfterCrash() {
+        return crashed().folders();
+    }
+
+    /** What Kafka's recovery makes of a folder; empty if its segments are not here and {@code collect} did not verify them. */
+    @SuppressWarnings("exports")
+    public Optional<RecoveredLog> recovered(PartitionFolder folder) {
+        return Optional.ofNullable(crashed().logs().get(folder.file().ownName()));
+    }
+
+    /** How many offsets are missing between the segments that Kafka's recovery reads, apart from those that were compacted. */
+    public long lostBetweenSegments(PartitionFolder folder) {
+        long cleaned = contents().offsets().cleanedUpTo(folder.name().partition());
+        return recovered(folder).stream().flatMap(log -> log.gaps().stream().filter(gap -> gap.from() >= log.verifiedFrom()))
+            .filter(gap -> gap.to() > cleaned).mapToLong(gap -> gap.to() - gap.from()).sum();
+    }
+
+    private synchronized CrashedFolders crashed() {
+        if (crashed == null) {
+            crashed = CrashedFolders.of(contents(), listedLogs);
+        }
+        return crashed;
     }
 }

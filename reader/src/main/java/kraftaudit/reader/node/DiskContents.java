@@ -17,6 +17,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.folder.ListedFolder;
 import kraftaudit.reader.folder.PartitionListing;
+import kraftaudit.reader.folder.RecoveredLog;
 
 /**
  * What a log directory holds for the broker role.
@@ -36,11 +37,13 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
         misnamed = misnamed.stream().sorted().toList();
     }
 
-    static DiskContents read(Disk disk) {
+    /** @param verified gets the logs that {@code collect} verified on the node, by the name of the folder */
+    static DiskContents read(Disk disk, Map<String, RecoveredLog> verified) {
         OffsetCheckpoints offsets = OffsetCheckpoints.read(disk.all(FileKind.BROKER_CHECKPOINT));
         boolean clean = disk.stoppedInOrder();
         if (disk.all(FileKind.TOPIC_DIRECTORY).isEmpty()) {
-            return disk.all(FileKind.PARTITION_LISTING).stream().findFirst().map(listing -> ofListing(listing, offsets, clean))
+            return disk.all(FileKind.PARTITION_LISTING).stream().findFirst()
+                .map(listing -> ofListing(listing, offsets, clean, verified))
                 .orElse(new DiskContents(List.of(), List.of(), offsets, false, Optional.empty()));
         }
         FolderReading.Parsed parsed = new FolderReading.Parsed();
@@ -54,15 +57,9 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
             Optional.empty());
     }
 
-    /** The folders as a start after a power loss leaves them: one with a hole among its last batches ends there. */
+    /** The folders as a start after a power loss leaves them: one with a hole ends there. */
     public List<PartitionFolder> foldersAfterCrash() {
-        return folders.parallelStream().map(folder -> isRecovered(folder)
-            ? new UnsyncedTail(folder, offsets.recoveryPoint(folder.name().partition())).recovered() : folder).toList();
-    }
-
-    private boolean isRecovered(PartitionFolder folder) {
-        return !listed && folder.name().mark() == FolderName.Mark.NONE && folder.tail().isPresent()
-            && !folder.has(PartitionFolder.Flaw.Type.UNREAD);
+        return CrashedFolders.of(this, Map.of()).folders();
     }
 
     /** Lists the directory again, since a folder with a metadata log in it counts as a copy of its own. */
@@ -85,7 +82,8 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
         }
     }
 
-    private static DiskContents ofListing(CapturedFile listing, OffsetCheckpoints offsets, boolean clean) {
+    private static DiskContents ofListing(CapturedFile listing, OffsetCheckpoints offsets, boolean clean,
+        Map<String, RecoveredLog> verified) {
         Optional<List<ListedFolder>> listed = PartitionListing.read(listing);
         if (listed.isEmpty()) {
             return new DiskContents(List.of(), List.of(), offsets, false, Optional.of(listing));
@@ -95,6 +93,7 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
         FolderReading.Parsed parsed = new FolderReading.Parsed();
         String prefix = listing.name().substring(0, listing.name().lastIndexOf('/') + 1);
         for (ListedFolder folder : listed.get()) {
+            folder.verified().ifPresent(log -> verified.put(folder.name(), log));
             CapturedFile file = new CapturedFile(listing.path(), prefix + folder.name(), listing.kind(), 0, "");
             FolderName.parse(folder.name()).ifPresentOrElse(
                 name -> folders.add(new FolderReading(file, name, parsed).fromListing(folder, clean).finish(offsets)),

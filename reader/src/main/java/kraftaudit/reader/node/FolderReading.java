@@ -146,6 +146,11 @@ final class FolderReading {
                 tail = own.length() > 0 ? Optional.of(new PartitionFolder.Tail(base, own.length())) : tail;
             });
         }
+        listed.verified().ifPresent(log -> {
+            end = log.end();
+            lastEpoch = log.lastEpoch();
+            exact = true;
+        });
         if (clean && name.mark() == FolderName.Mark.NONE && tail.isPresent() && listed.endsInZeros(tail.get().base())) {
             flaws.add(new Flaw(Flaw.Type.UNTRIMMED_INDEX, SegmentHeaders.name(tail.get().base(), TimeEntry.ENDING), 0));
         }

@@ -35,6 +35,11 @@ public record OffsetCheckpoints(SortedMap<String, FileReading<Map<String, Long>>
         return offset("log-start-offset-checkpoint", partition).orElse(0);
     }
 
+    /** The offset below which the log has been compacted; 0 if none is noted. */
+    public long cleanedUpTo(String partition) {
+        return offset(OF_CLEANER, partition).orElse(0);
+    }
+
     private OptionalLong offset(String file, String partition) {
         Long offset = files.containsKey(file) ? files.get(file).value().orElse(Map.of()).get(partition) : null;
         return offset == null || offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);

@@ -153,7 +153,7 @@ class CaptureFinderTest {
             "empty: empty folder"), nothing("c", "empty"));
         make("z/incident.tar.gz", "z/notes.txt");
         assertTrue(nothing("z").get(0).contains("archive: not opened"), nothing("z").get(0));
-        assertEquals(List.of("orders-0: directory of a topic partition: only small files and batch headers are read: "
+        assertEquals(List.of("orders-0: directory of a topic partition: only small files, batch headers and checksums are read: "
             + "has segments but neither "
             + "quorum-state nor checkpoints"),
             nothing("orders-0"));

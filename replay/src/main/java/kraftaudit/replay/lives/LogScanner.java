@@ -132,6 +132,9 @@ public final class LogScanner {
         if (message != null && message.known().role().isFatal() && !warning) {
             message = null;
         }
+        if (message == null && !warning) {
+            message = finder.watermarks.warning(text, from).map(same -> catalogue.message(same, 0, true)).orElse(null);
+        }
         Run run = runOf(Context.node(text, contextEnd), message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);

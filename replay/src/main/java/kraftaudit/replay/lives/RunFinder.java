@@ -27,6 +27,7 @@ final class RunFinder {
     /** The time of the writer's latest line that had one. */
     Stamp latest = Stamp.NONE;
     final ClientText clientText = new ClientText();
+    final LoadedWatermarks watermarks = new LoadedWatermarks();
 
     /** A process begins. */
     Run start(Supplier<Run> fresh) {

@@ -1,4 +1,4 @@
-package kraftaudit.audit.recover;
+package kraftaudit.audit.repair;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

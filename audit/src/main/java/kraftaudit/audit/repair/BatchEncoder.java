@@ -1,8 +1,9 @@
-package kraftaudit.audit.recover;
+package kraftaudit.audit.repair;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -11,10 +12,11 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 
 /**
- * Encodes the batches that are appended to a recovered log: metadata records, then a control batch that sets the voters. They are
+ * Encodes the batches that are appended to a repaired or recovered log: metadata records, then a control batch that sets the
+ * voters. They are
  * uncompressed and have magic 2, as KRaft writes them.
  */
-final class BatchEncoder {
+public final class BatchEncoder {
     private static final int HEADER = 61;
     private static final int CHECKSUM_FROM = 21;
     private static final short CONTROL = 0x20;
@@ -23,7 +25,13 @@ final class BatchEncoder {
     private static final int PARTITION_CHANGE = 5;
     private static final int PRODUCER_IDS = 15;
     private static final int ABORT_TRANSACTION = 25;
+    private static final int CONFIG = 4;
+    private static final int TOPIC_RESOURCE = 2;
+    private static final int ISR_TAG = 0;
     private static final int LEADER_TAG = 1;
+    private static final int ELIGIBLE_TAG = 6;
+    private static final int LAST_KNOWN_TAG = 7;
+    private static final int MOST_IN_BATCH = 2000;
     /** Frame version 1, record type 20, version 0, no tagged fields. */
     private static final byte[] NO_OP = {1, 20, 0, 0};
 
@@ -31,12 +39,12 @@ final class BatchEncoder {
     }
 
     /** A batch of NoOp records, which change nothing. */
-    static byte[] noOps(long baseOffset, int count, int epoch, long timestamp) {
+    public static byte[] noOps(long baseOffset, int count, int epoch, long timestamp) {
         return data(baseOffset, Collections.nCopies(count, NO_OP), epoch, timestamp);
     }
 
     /** A batch of metadata records. */
-    static byte[] data(long baseOffset, List<byte[]> values, int epoch, long timestamp) {
+    private static byte[] data(long baseOffset, List<byte[]> values, int epoch, long timestamp) {
         Bytes records = new Bytes();
         for (int i = 0; i < values.size(); i++) {
             records.record(i, null, values.get(i));
@@ -44,17 +52,52 @@ final class BatchEncoder {
         return batch(baseOffset, values.size(), epoch, timestamp, (short) 0, records);
     }
 
-    static byte[] abortTransaction() {
+    public static byte[] abortTransaction() {
         return frame(ABORT_TRANSACTION).noTags().toByteArray();
     }
 
-    /** A ProducerIdsRecord that gives no block to any broker, as in a checkpoint. */
-    static byte[] producerIds(long next) {
-        return frame(PRODUCER_IDS).int32(-1).int64(-1).int64(next).noTags().toByteArray();
+    /**
+     * A ProducerIdsRecord that gives no block to any broker, as in a checkpoint.
+     *
+     * @param brokerEpoch has no meaning to Kafka
+     */
+    public static byte[] producerIds(long brokerEpoch, long next) {
+        return frame(PRODUCER_IDS).int32(-1).int64(brokerEpoch).int64(next).noTags().toByteArray();
+    }
+
+    /** A ConfigRecord of a topic. */
+    static byte[] topicSetting(String topic, String name, String value) {
+        return frame(CONFIG).unsigned(TOPIC_RESOURCE).string(topic).string(name).string(value).noTags().toByteArray();
+    }
+
+    /** A PartitionChangeRecord that changes only the ISR. */
+    static byte[] isrChange(DirectoryId topic, int partition, List<Integer> isr) {
+        return frame(PARTITION_CHANGE).int32(partition).uuid(topic).unsigned(1).tagged(ISR_TAG, isr).toByteArray();
+    }
+
+    /**
+     * A PartitionChangeRecord with an ISR, whose first member becomes the leader.
+     *
+     * @param clearsEligible whether it also empties the eligible leader replicas and the last known ones, which needs version 2
+     */
+    static byte[] election(DirectoryId topic, int partition, List<Integer> isr, boolean clearsEligible) {
+        Bytes record = new Bytes().unsigned(1).unsigned(PARTITION_CHANGE).unsigned(clearsEligible ? 2 : 0).int32(partition)
+            .uuid(topic).unsigned(clearsEligible ? 4 : 2).tagged(ISR_TAG, isr).unsigned(LEADER_TAG).unsigned(Integer.BYTES)
+            .int32(isr.get(0));
+        return (clearsEligible ? record.tagged(ELIGIBLE_TAG, List.of()).tagged(LAST_KNOWN_TAG, List.of()) : record).toByteArray();
+    }
+
+    /** Metadata records in as many batches as they need. A batch of the metadata log must stay below 8 MiB. */
+    public static List<byte[]> batches(long baseOffset, List<byte[]> records, int epoch, long timestamp) {
+        List<byte[]> batches = new ArrayList<>();
+        for (int i = 0; i < records.size(); i += MOST_IN_BATCH) {
+            batches.add(data(baseOffset + i, records.subList(i, Math.min(records.size(), i + MOST_IN_BATCH)), epoch, timestamp));
+        }
+        return batches;
     }
 
     /** A PartitionChangeRecord with one tagged field, the leader. */
-    static byte[] leaderChange(DirectoryId topic, int partition, int leader) {
+    public static byte[] leaderChange(DirectoryId topic, int partition, int leader) {
         return frame(PARTITION_CHANGE).int32(partition).uuid(topic).unsigned(1).unsigned(LEADER_TAG).unsigned(Integer.BYTES)
             .int32(leader).toByteArray();
     }
@@ -69,7 +112,7 @@ final class BatchEncoder {
      *
      * @param withVersion whether a KRaftVersion record comes first, which the log of a static quorum needs
      */
-    static byte[] voters(long baseOffset, int epoch, long timestamp, boolean withVersion, List<Voter> voters) {
+    public static byte[] voters(long baseOffset, int epoch, long timestamp, boolean withVersion, List<Voter> voters) {
         Bytes records = new Bytes();
         int count = 0;
         if (withVersion) {
@@ -147,6 +190,14 @@ final class BatchEncoder {
         Bytes string(String text) {
             byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
             unsigned(utf8.length + 1).writeBytes(utf8);
+            return this;
+        }
+
+        /** A tagged field with a list of node ids. */
+        Bytes tagged(int tag, List<Integer> ids) {
+            Bytes list = new Bytes().arrayLength(ids.size());
+            ids.forEach(list::int32);
+            unsigned(tag).unsigned(list.size()).writeBytes(list.toByteArray());
             return this;
         }
 

@@ -1,4 +1,4 @@
-package kraftaudit.audit.recover;
+package kraftaudit.audit.repair;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,8 +11,11 @@ import kraftaudit.replay.copy.CopyHistory;
  * The highest epoch and the highest log end that any copy shows. What a recovery adds has to be above both. Otherwise a node that
  * knows the same epoch or offset takes its own records for the new ones, and never learns who the voters are.
  */
-record SeenLimits(int epoch, long end) {
-    static SeenLimits of(List<CopyHistory> copies) {
+public record SeenLimits(int epoch, long end) {
+    /** How many elections a node that nobody copied may have seen. */
+    public static final int EPOCH_MARGIN = 1000;
+
+    public static SeenLimits of(List<CopyHistory> copies) {
         return new SeenLimits(copies.stream().flatMapToInt(SeenLimits::epochs).max().orElse(0),
             copies.stream().flatMapToLong(SeenLimits::ends).max().orElse(0));
     }

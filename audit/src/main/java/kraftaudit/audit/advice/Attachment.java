@@ -1,0 +1,67 @@
+package kraftaudit.audit.advice;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+import kraftaudit.reader.capture.CapturedFile;
+
+/**
+ * A file that a step needs beside the script. It can hold records of the metadata log, and so credentials.
+ *
+ * @param checksum CRC-32C of the content in hexadecimal digits; empty if the step does not check it
+ * @param copied   the parts of captured files with which it begins
+ * @param added    the bytes that follow them
+ */
+public record Attachment(String name, String checksum, List<Slice> copied, ByteBuffer added) {
+    public Attachment {
+        copied = List.copyOf(copied);
+        added = added.asReadOnlyBuffer();
+    }
+
+    /** The bytes {@code [from, to)} of a file. */
+    public record Slice(CapturedFile file, long from, long to) {
+        public long length() {
+            return to - from;
+        }
+    }
+
+    /** Its name contains its checksum, so that no step can take the file of another plan for its own. */
+    public static Attachment of(String prefix, List<Slice> copied, ByteBuffer added) {
+        try (CheckedOutputStream out = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32C())) {
+            new Attachment(prefix, "", copied, added).writeTo(out);
+            String checksum = HexFormat.of().toHexDigits((int) out.getChecksum().getValue());
+            return new Attachment(prefix + "-" + checksum + ".records", checksum, copied, added);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    public long copiedLength() {
+        return copied.stream().mapToLong(Slice::length).sum();
+    }
+
+    public void writeTo(OutputStream out) throws IOException {
+        WritableByteChannel target = Channels.newChannel(out);
+        for (Slice slice : copied) {
+            try (FileChannel file = FileChannel.open(slice.file().path())) {
+                long at = slice.from();
+                while (at < slice.to()) {
+                    long count = file.transferTo(at, slice.to() - at, target);
+                    if (count <= 0) {
+                        throw new IOException(slice.file().name() + " became shorter while it was read");
+                    }
+                    at += count;
+                }
+            }
+        }
+        target.write(added.duplicate());
+    }
+}

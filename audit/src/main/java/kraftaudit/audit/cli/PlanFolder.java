@@ -1,0 +1,54 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.advice.Script;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.report.TriageTables;
+import kraftaudit.audit.report.TriageText;
+
+/** The folder that goes to the nodes: the plan in words, the script for its steps, and what that script needs. */
+final class PlanFolder {
+    private PlanFolder() {
+    }
+
+    /** @param paths stands for the audited PATHs and their options in the commands of the plan */
+    static void write(Path folder, List<Path> inputs, Answers answers, String paths) throws OutputRefused {
+        try (OutputFolder writing = OutputFolder.openNew(folder, inputs)) {
+            writing.write("PLAN.md", TriageText.markdown(answers, paths));
+            writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), false));
+            if (answers.triage().script().isPresent()) {
+                writing.write(Script.NAME, answers.triage().script().get());
+            }
+            for (Attachment file : answers.triage().files()) {
+                writing.write(file.name(), out -> {
+                    if (!file.copied().isEmpty()) {
+                        ownerOnly(writing.unfinished().resolve(file.name()));
+                    }
+                    file.writeTo(out);
+                });
+            }
+            writing.commit();
+        }
+    }
+
+    /** Records of the metadata log can hold SCRAM keys and passwords. */
+    private static void ownerOnly(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
+    /** The printed commands name the folder, and could otherwise run the script of an earlier plan. */
+    static String written(Path folder, Answers answers) {
+        boolean otherName = answers.triage().script().isPresent() && !folder.endsWith(Script.FOLDER);
+        return "Written to " + folder + ". Follow " + folder.resolve("PLAN.md") + ", step by step."
+            + (otherName ? " Its commands call this folder " + Script.FOLDER + ", so copy it to the nodes under that name." : "");
+    }
+}

@@ -1,0 +1,43 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Gate;
+import kraftaudit.replay.crash.Loss;
+
+/** Puts a plan through the gate after all merging and dropping of actions. One that fails becomes a hold. */
+final class CheckedPlan {
+    private CheckedPlan() {
+    }
+
+    static List<Action> of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted) {
+        List<Action> plan = Planner.ordered(nodes, wanted);
+        Optional<Gate.Objection> objection = Gate.check(cluster, plan.stream().map(action -> action.effects().stream()
+            .filter(step -> cluster.nodes().containsKey(step.node())).toList()).toList());
+        if (objection.isEmpty()) {
+            return plan;
+        }
+        List<Action> harmless = wanted.stream().filter(action -> action.type().compareTo(Type.CHECK) <= 0).toList();
+        return Planner.ordered(nodes, Stream.concat(Stream.of(hold(nodes, objection.get())), harmless.stream()).toList());
+    }
+
+    private static Action hold(Nodes nodes, Gate.Objection objection) {
+        String partitions = Names.some(objection.losses().stream().map(Loss::partition));
+        List<Integer> brokers = objection.losses().stream().map(Loss::broker).distinct().sorted().toList();
+        String reason = switch (objection.flaw()) {
+            case LOSES -> "the steps that were found could lose messages of " + partitions;
+            case UNSAFE_HALFWAY -> "the steps that were found could lose messages of " + partitions + " if they were interrupted";
+            case UNSETTLED -> "the controllers disagree about the last changes of leaders";
+            case SPLITS_QUORUM -> "the steps that were found could split the quorum";
+        };
+        String copies = brokers.isEmpty() ? "every controller" : "every node, and above all of " + nodes.name(brokers);
+        return Action.of(Type.HOLD, "Start no node that is down: " + reason + ". Stop all nodes, and repeat this with the whole "
+            + "log directories of " + copies + ". If the answer stays the same, keep those copies as a backup before you start "
+            + "any node.").tool("plan", "--stopped");
+    }
+}

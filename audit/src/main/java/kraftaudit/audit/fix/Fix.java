@@ -1,0 +1,103 @@
+package kraftaudit.audit.fix;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Carries out one step of a plan in one log directory. {@code fix.sh} gives it these arguments:
+ *
+ * <pre>
+ * dry|real DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID block|install FILE CHECKSUM FROM BASE KEPT LENGTH LAST LENGTH
+ * dry|real DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET LAST LENGTH)...
+ * </pre>
+ */
+public final class Fix {
+    private static final int COMMAND = 7;
+
+    private final List<String> arguments;
+    private final boolean dryRun;
+    private final LogDirectory directory;
+    private final Writes writes;
+
+    private Fix(List<String> arguments, LogDirectory directory, Writes writes) {
+        this.arguments = arguments;
+        dryRun = !arguments.get(0).equals("real");
+        this.directory = directory;
+        this.writes = writes;
+    }
+
+    public static void main(String[] arguments) {
+        System.exit(run(List.of(arguments), new Writes(() -> { }), System.out, System.err));
+    }
+
+    static int run(List<String> arguments, Writes writes, PrintStream out, PrintStream err) {
+        try (LogDirectory directory = new LogDirectory(Path.of(arguments.get(1)))) {
+            directory.mustBelongTo(arguments.get(4), arguments.get(5), arguments.get(6));
+            out.println("node " + arguments.get(4) + ", " + directory.path() + ": "
+                + new Fix(arguments, directory, writes).carryOut());
+            return 0;
+        } catch (Refusal refusal) {
+            err.println("STOPPED: " + refusal.getMessage());
+        } catch (IOException failure) {
+            err.println("STOPPED: " + failure + ". Nothing is lost. Remove the cause, and run this step again.");
+        }
+        return 1;
+    }
+
+    private Path keep() throws IOException, Refusal {
+        return directory.outside(arguments.get(2)).resolve(arguments.get(3));
+    }
+
+    private String carryOut() throws IOException, Refusal {
+        String command = arguments.get(COMMAND);
+        List<String> rest = arguments.subList(COMMAND + 1, arguments.size());
+        if (command.equals("rescue")) {
+            return rescue(rest);
+        }
+        MetadataRepair repair = new MetadataRepair(directory, writes, MetadataRepair.Patch.of(rest));
+        if (repair.isDone()) {
+            return "done before: this controller has the repair";
+        }
+        directory.mustBeStopped(dryRun);
+        return command.equals("block") ? repair.block(dryRun) : repair.install(keep(), dryRun);
+    }
+
+    /** Copying changes nothing in the log directory, so only a cut needs a stopped broker. */
+    private String rescue(List<String> words) throws IOException, Refusal {
+        Path keep = keep();
+        List<Rescue> open = new ArrayList<>();
+        for (int i = 0; i < words.size(); i += Rescue.WORDS) {
+            Rescue rescue = Rescue.of(directory, keep, words.subList(i, i + Rescue.WORDS));
+            if (!rescue.isDone()) {
+                open.add(rescue);
+            }
+        }
+        if (open.isEmpty()) {
+            return "done before. What was saved is in " + keep;
+        }
+        if (open.stream().anyMatch(Rescue::cuts)) {
+            directory.mustBeStopped(dryRun);
+        }
+        long bytes = 0;
+        for (Rescue rescue : open) {
+            rescue.mustBeUnchanged();
+            bytes += rescue.bytes();
+        }
+        Writes.needRoom(keep, bytes);
+        if (dryRun) {
+            return "would save " + bytes + " bytes in " + keep;
+        }
+        open.sort(Comparator.comparing(Rescue::cuts));
+        for (Rescue rescue : open) {
+            rescue.carryOut(writes);
+            if (!rescue.cuts()) {
+                rescue.mustBeUnchanged();
+            }
+        }
+        return "saved " + bytes + " bytes in " + keep;
+    }
+}

@@ -1,0 +1,110 @@
+package kraftaudit.audit.fix;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** A log directory on the node: whose it is, and whether Kafka uses it. */
+final class LogDirectory implements AutoCloseable {
+    private final Path path;
+    private Optional<FileChannel> lock = Optional.empty();
+
+    LogDirectory(Path path) throws IOException {
+        this.path = path.toRealPath();
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** An empty id is not compared, because the copy did not have it. */
+    void mustBelongTo(String node, String clusterId, String directoryId) throws IOException, Refusal {
+        Properties identity = new Properties();
+        try (InputStream in = Files.newInputStream(path.resolve("meta.properties"))) {
+            identity.load(in);
+        }
+        boolean isNode = node.equals(identity.getProperty("node.id", identity.getProperty("broker.id", "")).strip());
+        if (!isNode || !matches(identity, "cluster.id", clusterId) || !matches(identity, "directory.id", directoryId)) {
+            throw new Refusal(path + " is not the log directory of node " + node + " that was audited");
+        }
+    }
+
+    private static boolean matches(Properties identity, String key, String expected) {
+        return expected.isEmpty() || expected.equals(identity.getProperty(key, "").strip());
+    }
+
+    /** Kafka refuses a foreign folder in a log directory, and deletes one in a partition's folder with the partition. */
+    Path outside(String old) throws Refusal, IOException {
+        Path folder = Path.of(old).normalize();
+        if (!folder.isAbsolute()) {
+            throw new Refusal("set OLD to the full path of a folder outside the log directories");
+        }
+        for (Path above = folder; above != null; above = above.getParent()) {
+            if (Files.exists(above) && above.toRealPath().startsWith(path) || Files.exists(above.resolve("meta.properties"))) {
+                throw new Refusal("OLD is inside a log directory");
+            }
+        }
+        return folder;
+    }
+
+    /** Takes Kafka's own lock, which holds across containers, until this is closed. A dry run creates no lock file. */
+    void mustBeStopped(boolean dryRun) throws IOException, Refusal {
+        Path file = path.resolve(".lock");
+        if (!dryRun && !Files.exists(file)) {
+            Writes.giveToOwnerOfFolder(Files.createFile(file));
+        }
+        try {
+            if (Files.exists(file)) {
+                lock = Optional.of(FileChannel.open(file, StandardOpenOption.WRITE));
+            }
+            if (lock.isPresent() && lock.get().tryLock() == null || isOpenElsewhere()) {
+                throw new Refusal("Kafka is running");
+            }
+        } catch (OverlappingFileLockException taken) {
+            throw new Refusal("Kafka is running");
+        }
+    }
+
+    /** A combined node takes its lock only once it has found a quorum. Until then, its open metadata log gives it away. */
+    private boolean isOpenElsewhere() {
+        Path log = path.resolve(MetadataRepair.FOLDER);
+        return list(Path.of("/proc")).stream().filter(process -> process.getFileName().toString().matches("[0-9]+"))
+            .filter(process -> !process.endsWith(Long.toString(ProcessHandle.current().pid())))
+            .flatMap(process -> list(process.resolve("fd")).stream()).anyMatch(open -> isIn(open, log));
+    }
+
+    private static boolean isIn(Path descriptor, Path folder) {
+        try {
+            Path target = Files.readSymbolicLink(descriptor);
+            return target.getNameCount() > 1 && target.getParent().endsWith(MetadataRepair.FOLDER)
+                && Files.isSameFile(descriptor, folder.resolve(target.getFileName()));
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+
+    /** Empty for a process that has ended or belongs to another user, and on a system without /proc. */
+    private static List<Path> list(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.toList();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (lock.isPresent()) {
+            lock.get().close();
+        }
+    }
+}

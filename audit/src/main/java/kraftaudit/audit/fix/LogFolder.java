@@ -1,0 +1,58 @@
+package kraftaudit.audit.fix;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The folder of a partition or of the metadata log, on the node. */
+record LogFolder(Path path) {
+    private static final int DIGITS = 20;
+
+    static String segmentName(long base) {
+        return String.format(Locale.ROOT, "%020d.log", base);
+    }
+
+    Path segment(long base) {
+        return path.resolve(segmentName(base));
+    }
+
+    private List<Path> files(String pattern) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(path)) {
+            return files.filter(file -> file.getFileName().toString().matches("0[0-9]{19}" + pattern)).sorted().toList();
+        }
+    }
+
+    private static long base(Path file) {
+        return Long.parseLong(file.getFileName().toString().substring(0, DIGITS));
+    }
+
+    /** The base offsets of the segments, ascending. */
+    List<Long> segments() throws IOException {
+        return files("\\.log").stream().map(LogFolder::base).toList();
+    }
+
+    /** The segments from a base offset on with their indexes, the last one first. */
+    List<Path> filesFrom(long base) throws IOException {
+        return files("\\.(log|index|timeindex|txnindex|snapshot)").stream().filter(file -> base(file) >= base)
+            .sorted((first, second) -> second.compareTo(first)).toList();
+    }
+
+    /** Whether the last segment that has any bytes is the one that was audited, with the same length. */
+    boolean endsWith(long base, long length) throws IOException {
+        long lastBase = 0;
+        long lastLength = 0;
+        for (long segment : segments()) {
+            if (Files.size(segment(segment)) > 0) {
+                lastBase = segment;
+                lastLength = Files.size(segment(segment));
+            }
+        }
+        return lastLength == length && (length == 0 || lastBase == base);
+    }
+}

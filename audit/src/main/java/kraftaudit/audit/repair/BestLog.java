@@ -1,0 +1,183 @@
+package kraftaudit.audit.repair;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+
+/**
+ * The metadata log that the repair continues, and how far each voter agrees with it. A committed record is on a majority of the
+ * voters, so the best log of any majority has them all.
+ */
+public final class BestLog {
+    /** A voter that lacks more records than this is left to fetch them, if the others are a majority. */
+    private static final long FAR_BEHIND = 20_000;
+
+    private final Analysis analysis;
+    private final CopyHistory source;
+    private final KeptLog kept;
+    private final Map<Integer, CopyHistory> copies = new TreeMap<>();
+    /** For each voter that can get the repair, the offset up to which its log is that of the source. */
+    private final SortedMap<Integer, Long> agreed = new TreeMap<>();
+    private final List<Integer> withoutDecisions;
+
+    private BestLog(Analysis analysis, CopyHistory source, List<Integer> voters, List<Integer> forgetful) {
+        this.analysis = analysis;
+        this.source = source;
+        kept = whole(source);
+        analysis.replicas().nodes().forEach(node -> BrokerCopy.history(node.node(), analysis.cluster())
+            .ifPresent(copy -> copies.put(node.id(), copy)));
+        if (hasStateAtEnd()) {
+            voters.stream().filter(id -> copies.containsKey(id) && !forgetful.contains(id) && isVoter(id))
+                .forEach(id -> agreement(copies.get(id)).ifPresent(offset -> agreed.put(id, offset)));
+        }
+        if (agreed.values().stream().filter(offset -> end() - offset <= FAR_BEHIND).count() > voters.size() / 2) {
+            agreed.values().removeIf(offset -> end() - offset > FAR_BEHIND);
+        }
+        withoutDecisions = withoutDecisions(voters);
+    }
+
+    static Optional<BestLog> of(Analysis analysis, List<Integer> voters, List<Integer> forgetful) {
+        Comparator<KeptLog> byEnd = Comparator.comparingInt(KeptLog::lastEpoch).thenComparingLong(KeptLog::endOffset);
+        return analysis.cluster().main().flatMap(main -> analysis.cluster().series().current().stream()
+            .filter(copy -> !copy.held().isEmpty() && copy.held().divergence(main.held()).isEmpty())
+            .max(Comparator.comparing(BestLog::whole, byEnd)
+                .thenComparing(copy -> voters.contains(copy.id().nodeId().orElse(-1)))))
+            .map(source -> new BestLog(analysis, source, voters, forgetful));
+    }
+
+    private static KeptLog whole(CopyHistory copy) {
+        return upTo(copy, Long.MAX_VALUE);
+    }
+
+    private static KeptLog upTo(CopyHistory copy, long offset) {
+        try {
+            return KeptLog.of(copy, offset);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** The repair is worked out from the state at the end of the main branch, of which a damaged copy can have more. */
+    private boolean hasStateAtEnd() {
+        return end() > analysis.last().offset() || lastChange(analysis.end().stream().flatMap(ClusterState::entities)) < end();
+    }
+
+    /** A dynamic quorum takes a node with another disk for an observer. */
+    private boolean isVoter(int node) {
+        Optional<DirectoryId> own = analysis.replicas().node(node).flatMap(copy -> copy.node().disks().get(0).id());
+        return source.state().voters().at(end() - 1).value().stream().flatMap(set -> set.voters().stream())
+            .filter(voter -> voter.id() == node && !voter.directoryId().isZero())
+            .map(voter -> own.equals(Optional.of(voter.directoryId()))).reduce(Boolean::logicalOr).orElse(true);
+    }
+
+    /** Empty if the copy is damaged, or the source cannot continue it. */
+    private OptionalLong agreement(CopyHistory copy) {
+        KeptLog own = whole(copy);
+        boolean readable = copy.scan().readWholeLog() && !copy.held().isEmpty() && own.endOffset() == copy.held().endOffset();
+        boolean behind = own.lastEpoch() < kept.lastEpoch() || own.lastEpoch() == kept.lastEpoch() && own.endOffset() <= end();
+        long offset = Math.min(Math.min(own.endOffset(), end()), copy.held().divergence(source.held()).orElse(Long.MAX_VALUE));
+        boolean fits = readable && behind && offset >= checkpointEnd(copy)
+            && offset > Math.max(source.held().startOffset(), copy.held().startOffset())
+            && upTo(copy, offset).endOffset() == offset && upTo(source, offset).endOffset() == offset;
+        return fits ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    private static long checkpointEnd(CopyHistory copy) {
+        return copy.checkpoints().stream().filter(CheckpointFacts::startable).mapToLong(facts -> facts.id().endOffset()).max()
+            .orElse(0);
+    }
+
+    MetadataLog status(int node) {
+        if (copies.containsKey(node) && checkpointEnd(copies.get(node)) > end()) {
+            return MetadataLog.AHEAD;
+        } else if (!agreed.containsKey(node)) {
+            return MetadataLog.UNFIT;
+        }
+        boolean halfRepaired = endsWithRepair() && (agreed.get(node) < end() || BrokerCopy.isBlocked(copies.get(node)));
+        return halfRepaired || withoutDecisions.contains(node) ? MetadataLog.LACKS_DECISIONS : MetadataLog.SOUND;
+    }
+
+    /** The stopped voters that lack the last change of a partition, if they can elect a leader among themselves after a crash. */
+    private List<Integer> withoutDecisions(List<Integer> voters) {
+        Replicas replicas = analysis.replicas();
+        List<Integer> behind = agreed.keySet().stream().filter(id -> agreed.get(id) < end() && replicas.liveness(id).mayBeDown())
+            .toList();
+        boolean anyCrashed = replicas.nodes().stream()
+            .anyMatch(node -> node.node().hasFolders() && replicas.liveness(node.id()).mayHaveLostWrites());
+        long others = voters.size() - agreed.size();
+        if (!anyCrashed || behind.isEmpty() || behind.size() + others <= voters.size() / 2) {
+            return List.of();
+        }
+        long lastChange = lastChange(analysis.end().stream().flatMap(state -> state.entities(Kind.PARTITION)));
+        List<Integer> lacking = behind.stream().filter(id -> agreed.get(id) <= lastChange).toList();
+        return lacking.size() + others > voters.size() / 2 ? lacking : List.of();
+    }
+
+    /** The offset of the last record that set a value of some entities. */
+    private static long lastChange(Stream<Entity> entities) {
+        return entities.flatMapToLong(entity -> IntStream.range(0, entity.size()).mapToLong(i -> entity.origin(i).offset())).max()
+            .orElse(-1);
+    }
+
+    /** Whether the log ends with a repair, so that no quorum has started from it yet. */
+    public boolean endsWithRepair() {
+        return source.state().events().only(Event.ProducerIds.class)
+            .anyMatch(ids -> RepairBatch.isSignature(ids) && ids.at().offset() == end() - 1);
+    }
+
+    long end() {
+        return kept.endOffset();
+    }
+
+    long timestamp() {
+        return kept.timestamp();
+    }
+
+    boolean endsWithinTransaction() {
+        return KeptLog.openTransaction(source, end()).isPresent();
+    }
+
+    long agreedUpTo(int voter) {
+        return agreed.get(voter);
+    }
+
+    /** The part of a voter's own log that stays. */
+    KeptLog keptBy(int voter) {
+        return upTo(copies.get(voter), agreed.get(voter));
+    }
+
+    CopyHistory copy(int voter) {
+        return copies.get(voter);
+    }
+
+    /** The bytes of the source from an offset on. */
+    List<Attachment.Slice> from(long offset) {
+        Map<CapturedFile, Long> before = new HashMap<>();
+        upTo(source, offset).files().forEach(part -> before.put(part.file(), part.length()));
+        return kept.segments().stream().map(part -> new Attachment.Slice(part.file(), before.getOrDefault(part.file(), 0L),
+            part.length())).filter(slice -> slice.from() < slice.to()).toList();
+    }
+}

@@ -1,0 +1,122 @@
+package kraftaudit.audit.repair;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.reader.folder.RecoveredLog;
+import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.crash.Offsets.Stretch;
+import kraftaudit.replay.crash.ReplicaLog;
+
+/** Which records the folders of one partition hold. */
+public final class FolderLogs {
+    private final Analysis analysis;
+    private final Outlook outlook;
+    /** Below this offset, compaction has removed other batches on each replica, so their epochs cannot be compared. */
+    private final long cleaned;
+
+    public FolderLogs(Analysis analysis, Outlook outlook) {
+        this.analysis = analysis;
+        this.outlook = outlook;
+        cleaned = outlook.replicas().stream().flatMap(replica -> replica.disk().stream())
+            .mapToLong(disk -> disk.contents().offsets().cleanedUpTo(outlook.name())).max().orElse(0);
+    }
+
+    /**
+     * Empty if the end of the log is not known.
+     *
+     * @param mayHaveCrashed whether only verified batches count, unless the directory was shut down cleanly
+     */
+    public Optional<ReplicaLog> of(Replica replica, boolean mayHaveCrashed) {
+        PartitionFolder folder = replica.folder().orElseThrow();
+        Disk disk = replica.disk().orElseThrow();
+        long highWatermark = highWatermark(replica);
+        if (folder.segments().isEmpty()) {
+            return analysis.replicas().isEmptied(replica)
+                ? Optional.of(new ReplicaLog(replica.place(), 0, 0, -1, Offsets.NONE, highWatermark)) : Optional.empty();
+        }
+        if (mayHaveCrashed && !disk.stoppedInOrder() && folder.tail().isPresent()) {
+            return disk.recovered(folder).map(log -> verified(replica, log));
+        }
+        PartitionFolder.Extent log = folder.log();
+        return !log.exact() ? Optional.empty() : Optional.of(new ReplicaLog(replica.place(), log.start(), log.end(),
+            log.hasRecords() ? log.lastEpoch() : lastNoted(folder, log.end()), noted(replica, log.end()), highWatermark));
+    }
+
+    private ReplicaLog verified(Replica replica, RecoveredLog log) {
+        PartitionFolder folder = replica.folder().orElseThrow();
+        long start = Math.min(folder.log().start(), log.end());
+        Offsets gaps = offsets(log.gaps().stream().filter(gap -> isMissing(gap, log)).toList());
+        Offsets passed = offsets(log.gaps()).minus(gaps);
+        Offsets records = noted(replica, log.verifiedFrom()).plus(blurred(offsets(log.kept()))).plus(passed).minus(gaps)
+            .from(start);
+        int lastEpoch = log.kept().isEmpty() ? lastNoted(folder, records.isEmpty() ? log.end() : log.end() - 1) : log.lastEpoch();
+        return new ReplicaLog(replica.place(), start, log.end(), lastEpoch, records, highWatermark(replica));
+    }
+
+    /** Compaction leaves gaps too, but only in segments that it has cleaned and synced. */
+    private boolean isMissing(RecoveredLog.Run gap, RecoveredLog log) {
+        return gap.to() > cleaned && (gap.from() >= log.verifiedFrom() || !isCompacted());
+    }
+
+    private boolean isCompacted() {
+        return outlook.partition().filter(analysis.replicas()::mayBeCompacted).isPresent();
+    }
+
+    private static int lastNoted(PartitionFolder folder, long offset) {
+        return folder.epochs().stream().filter(start -> start.startOffset() <= offset).mapToInt(LeaderEpochs.Start::epoch).max()
+            .orElse(-1);
+    }
+
+    /** The log of a running leader, which goes on in its last epoch. */
+    ReplicaLog growing(Replica leader) {
+        return new ReplicaLog(leader.place(), leader.log().start(), Long.MAX_VALUE, leader.log().lastEpoch(),
+            noted(leader, Long.MAX_VALUE), 0);
+    }
+
+    Offsets behindHole(Replica replica) {
+        return !replica.hasHole() ? Offsets.NONE : replica.disk().orElseThrow().recovered(replica.folder().orElseThrow())
+            .map(log -> blurred(offsets(log.behindHole()))).orElse(Offsets.NONE);
+    }
+
+    /** The records from the start of a log to an offset, with the epochs of its leader-epoch-checkpoint. */
+    Offsets noted(Replica replica, long end) {
+        List<Stretch> stretches = new ArrayList<>();
+        Stretch open = new Stretch(Offsets.ANY_EPOCH, replica.log().start(), end);
+        for (LeaderEpochs.Start start : replica.folder().orElseThrow().epochs()) {
+            long from = Math.min(end, Math.max(open.from(), start.startOffset()));
+            stretches.add(new Stretch(open.epoch(), open.from(), from));
+            open = new Stretch(start.epoch(), from, end);
+        }
+        stretches.add(open);
+        return blurred(new Offsets(stretches));
+    }
+
+    private Offsets blurred(Offsets records) {
+        return cleaned == 0 ? records : records.from(cleaned).plus(records.below(cleaned).plain());
+    }
+
+    private static Offsets offsets(List<RecoveredLog.Run> runs) {
+        return new Offsets(runs.stream().map(run -> new Stretch(run.epoch(), run.from(), run.to())).toList());
+    }
+
+    /** 0 if the line of the checkpoint file can be that of an earlier topic, or from before an unclean election. */
+    long highWatermark(Replica replica) {
+        PartitionFolder folder = replica.folder().orElseThrow();
+        long noted = folder.highWatermark().orElse(0);
+        if (noted <= replica.log().end()) {
+            return noted;
+        }
+        Replicas replicas = analysis.replicas();
+        boolean own = replicas.hasOwnHighWatermark(replicas.node(replica.broker()).orElseThrow().node(), folder)
+            && outlook.partition().flatMap(partition -> replicas.elections().after(partition, replica)).isEmpty();
+        return own ? noted : replica.log().end();
+    }
+}

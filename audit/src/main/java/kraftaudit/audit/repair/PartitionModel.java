@@ -1,0 +1,138 @@
+package kraftaudit.audit.repair;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.audit.replicas.Why;
+import kraftaudit.reader.identity.LeaderEpochs;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.ClusterAtEnd.Leftover;
+import kraftaudit.replay.crash.ClusterAtEnd.Node;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.Leadership;
+import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Partitions;
+
+/** Turns the folders of one partition into the values of the model. */
+final class PartitionModel {
+    private static final Set<Why> SET_ASIDE = Set.of(Why.ALREADY_STRAY, Why.NOT_ASSIGNED, Why.MARKED_DELETED);
+
+    private final Analysis analysis;
+    private final Replicas replicas;
+    private final Outlook outlook;
+    private final Entity partition;
+    private final Leadership leadership;
+    private final Map<Integer, Node> nodes;
+    private final FolderLogs logs;
+    private final List<Leftover> leftovers = new ArrayList<>();
+
+    PartitionModel(Analysis analysis, Outlook outlook, Leadership leadership, Map<Integer, Node> nodes) {
+        this.analysis = analysis;
+        this.outlook = outlook;
+        this.leadership = leadership;
+        this.nodes = nodes;
+        replicas = analysis.replicas();
+        partition = outlook.partition().orElseThrow();
+        logs = new FolderLogs(analysis, outlook);
+    }
+
+    Partition partition() {
+        List<ClusterAtEnd.Replica> assigned = leadership.replicas().stream().map(this::replica).toList();
+        for (Replica aside : outlook.replicas()) {
+            if (SET_ASIDE.contains(aside.why()) && !isRunning(aside.broker()) && aside.log().hasRecords()) {
+                leftovers.add(new Leftover(aside.broker(), aside.place(), logs.noted(aside, aside.log().end()), Offsets.NONE));
+            }
+        }
+        // A recovery raises the leader epochs above those on the disks.
+        int leaderEpoch = analysis.recovery().isPresent() || partition.partitionState().leaderEpoch() < 0 ? Integer.MAX_VALUE
+            : partition.partitionState().leaderEpoch();
+        return new Partition(outlook.name(), partition.topic().name(), leadership, leaderEpoch, assigned, leftovers);
+    }
+
+    private boolean isRunning(int broker) {
+        return !nodes.containsKey(broker) || nodes.get(broker).isRunning();
+    }
+
+    private boolean isLed() {
+        return leadership.leader() != Leadership.NONE && isRunning(leadership.leader())
+            && nodes.get(leadership.leader()).unfenced();
+    }
+
+    /** Of two folders, the plan keeps the better one. Kafka prefers a *-future folder that the metadata already names. */
+    private Optional<Replica> loaded(int broker) {
+        boolean promotes = outlook.replicas().stream()
+            .anyMatch(one -> one.broker() == broker && one.why() == Why.REPLACED_BY_FUTURE);
+        return outlook.best(one -> one.broker() == broker && (promotes ? one.why() == Why.MOVING : one.isServed()));
+    }
+
+    private ClusterAtEnd.Replica replica(int broker) {
+        Optional<Replica> folder = loaded(broker);
+        if (isRunning(broker)) {
+            return running(broker, folder);
+        }
+        boolean stoppedCleanly = !replicas.mayBeBehind(broker) && !nodes.get(broker).process().mayHaveCrashed();
+        boolean missed = folder.filter(this::missedUncleanLeader).isPresent();
+        Optional<ReplicaLog> log = folder.isPresent() ? logs.of(folder.get(), !stoppedCleanly) : withoutFolder(broker);
+        folder.ifPresent(found -> discardedAtStart(found, log, missed).ifPresent(leftovers::add));
+        boolean whole = log.filter(known -> known.folder().isEmpty() || known.end() < known.highWatermark()).isEmpty();
+        return new ClusterAtEnd.Replica(broker, log, stoppedCleanly && whole, missed);
+    }
+
+    /** Empty unless it is certain that the broker has no folder. */
+    private Optional<ReplicaLog> withoutFolder(int broker) {
+        boolean emptyDisks = replicas.node(broker).filter(node -> node.blank() || node.isUnformatted()).isPresent();
+        boolean unseen = outlook.replicas().stream()
+            .anyMatch(one -> one.broker() == broker && (one.why() == Why.NOT_COPIED || one.why() == Why.UNREAD));
+        return emptyDisks || !unseen ? Optional.of(ReplicaLog.EMPTY) : Optional.empty();
+    }
+
+    /** The batches behind a hole. A listing does not show where a log ends, so all of it counts after an unclean election. */
+    private Optional<Leftover> discardedAtStart(Replica folder, Optional<ReplicaLog> log, boolean missed) {
+        Offsets records = log.isEmpty() && missed ? logs.noted(folder, Long.MAX_VALUE) : logs.behindHole(folder);
+        Offsets committed = missed ? records : records.below(logs.highWatermark(folder));
+        return records.isEmpty() ? Optional.empty() : Optional.of(new Leftover(folder.broker(), folder.place(), records,
+            committed));
+    }
+
+    /** The copy of a running broker shows its log only while nobody leads, and otherwise only the epochs of the leader. */
+    private ClusterAtEnd.Replica running(int broker, Optional<Replica> folder) {
+        boolean serving = nodes.get(broker).unfenced();
+        Optional<ReplicaLog> log = Optional.empty();
+        if (isLed() && broker == leadership.leader()) {
+            log = folder.filter(this::knowsItsTerm).map(logs::growing);
+        } else if (!isLed() && !(serving && leadership.isr().contains(broker))) {
+            log = folder.isPresent() ? logs.of(folder.get(), true) : withoutFolder(broker);
+        }
+        return new ClusterAtEnd.Replica(broker, log, serving && !replicas.mayBeBehind(broker), false);
+    }
+
+    /** A copy from before its broker was elected may have been truncated itself since. */
+    private boolean knowsItsTerm(Replica leader) {
+        List<LeaderEpochs.Start> epochs = leader.folder().orElseThrow().epochs();
+        int latest = epochs.isEmpty() ? -1 : epochs.get(epochs.size() - 1).epoch();
+        long metadataEnd = replicas.node(leader.broker()).orElseThrow().metadataEnd();
+        boolean elected = latest == partition.partitionState().leaderEpoch()
+            || partition.origin(Partitions.LEADER).filter(at -> at.offset() < metadataEnd).isPresent();
+        return elected && latest >= 0 && outlook.replicas().stream()
+            .noneMatch(other -> other.isServed() && !isRunning(other.broker()) && other.log().lastEpoch() > latest);
+    }
+
+    /** A leader that came back from a crash can lack acknowledged messages, although Kafka calls its election clean. */
+    private boolean missedUncleanLeader(Replica replica) {
+        if (replicas.elections().after(partition, replica).isPresent()) {
+            return true;
+        }
+        long metadataEnd = replicas.node(replica.broker()).orElseThrow().metadataEnd();
+        return replica.why() == Why.DIVERGED && analysis.health().episodes().stream()
+            .anyMatch(down -> down.isFailure() && !down.isStall() && !down.lasts() && down.node() != replica.broker()
+                && leadership.replicas().contains(down.node()) && down.until(analysis.last()).offset() >= metadataEnd);
+    }
+}

@@ -1,0 +1,170 @@
+package kraftaudit.audit.repair;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.state.ConfigResource;
+import kraftaudit.replay.state.Entity;
+
+/** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
+public final class RepairActions {
+    private final Analysis analysis;
+    private final RestartModel model;
+    private final ClusterAtEnd cluster;
+    private final Function<List<Integer>, String> names;
+    private final RepairTasks tasks;
+    private final List<Action> actions = new ArrayList<>();
+
+    private RepairActions(Analysis analysis, RestartModel model, Function<List<Integer>, String> names) {
+        this.analysis = analysis;
+        this.model = model;
+        this.names = names;
+        cluster = model.cluster();
+        tasks = new RepairTasks(analysis, model);
+    }
+
+    /** A recovery writes the batch into its own log, so it gets no actions for the controllers. */
+    public static List<Action> of(Analysis analysis, RestartModel model, Repair repair, Function<List<Integer>, String> names) {
+        RepairActions made = new RepairActions(analysis, model, names);
+        repair.hold().ifPresent(made::hold);
+        made.rescue(repair.rescues());
+        if (!repair.controllers().isEmpty() && analysis.recovery().isEmpty()) {
+            made.install(repair);
+        }
+        made.afterwards(repair);
+        return made.actions;
+    }
+
+    private void rescue(List<Step> rescues) {
+        if (rescues.isEmpty()) {
+            return;
+        }
+        List<Integer> brokers = rescues.stream().map(Step::node).toList();
+        String text = "Save the messages that Kafka cannot keep. They go to OLD, where kafka-dump-log.sh --print-data-log reads "
+            + "them, and they return to their topic only if they are produced again.";
+        if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
+            text += " A log with a gap is cut there, so that its broker fetches the rest again.";
+        }
+        actions.add(new Action(Type.SAVE, brokers, text, List.of(), tasks.rescue(rescues)));
+        actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
+    }
+
+    private void install(Repair repair) {
+        Attachment patch = tasks.patch(repair);
+        List<Integer> controllers = repair.controllers();
+        String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
+            : "Let only the complete replicas of " + Names.count(repair.batch().elections().size(), "partition") + " lead. "
+                + "This adds one batch to the metadata log, and switches unclean leader election off for "
+                + (repair.batch().topics().size() == 1 ? "the topic." : "those topics.");
+        actions.add(Action.keepDown(cluster.down()));
+        actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers, "Keep the controller from starting before it has the repair."
+            + (controllers.size() > 1 ? " Finish this step on all of them before you go on." : ""), List.of(),
+            controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
+        actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
+            controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)).toList()));
+        actions.add(Action.of(Type.START, cluster.down(), "Kafka copies the missing messages itself."));
+    }
+
+    private void afterwards(Repair repair) {
+        if (!repair.waiting().isEmpty()) {
+            List<Integer> brokers = repair.waiting().stream().map(name -> repair.batch().elections().get(name).leader())
+                .distinct().sorted().toList();
+            actions.add(Action.of(Type.FOLLOW_UP, Names.some(repair.waiting().stream())
+                + Names.verb(repair.waiting().size(), "stays", "stay") + " offline until " + names.apply(brokers)
+                + Names.verb(brokers.size(), "starts", "start") + ", because no other replica is complete. Do not force an "
+                + "election."));
+        }
+        List<Entity> topics = cluster.partitions().stream()
+            .filter(partition -> repair.batch().topics().contains(partition.topic()) && partition.leadership().rules().unclean())
+            .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic()).distinct().toList();
+        if (!topics.isEmpty()) {
+            actions.add(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, allow unclean leader election again for "
+                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. Set KAFKA and BROKER for this.")
+                .with(new Task(topics.stream().map(this::allowUncleanAgain).toList())));
+        }
+    }
+
+    /** A topic gets its own setting back, or else follows the default again. */
+    private String allowUncleanAgain(Entity topic) {
+        boolean own = analysis.end().orElseThrow().setting(ConfigResource.topic(topic.name()), RepairRecords.UNCLEAN_ELECTION)
+            .isGiven();
+        return Task.call("change_when_in_sync", topic.name(), topic.id().orElseThrow(), own ? "--add-config" : "--delete-config",
+            RepairRecords.UNCLEAN_ELECTION + (own ? "=true" : ""));
+    }
+
+    private void hold(Repair.Hold hold) {
+        String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
+        switch (hold.obstacle()) {
+            case LOGS_UNKNOWN -> {
+                keepStopped(hold, "you have repeated the audit with the partition logs of " + who + ". A crash can leave a log "
+                    + "short or with holes, and Kafka does not compare the replicas before it elects one.");
+                askForLogs(hold.nodes());
+            }
+            case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
+                + "keep "
+                + "running go on serving the partitions that they lead.");
+            case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as it has one, a replica "
+                + "that lacks messages can be elected.");
+            case NO_MAJORITY -> {
+                keepStopped(hold, "you have repeated the audit with a sound metadata log of " + who + ". The repair needs a "
+                    + "majority of the voters.");
+                recover("If those logs are damaged or gone, recover the quorum. That includes the repair.");
+            }
+            case METADATA_BEHIND -> {
+                keepStopped(hold, "the quorum is recovered: " + who + Names.verb(hold.nodes().size(), "has", "have")
+                    + " seen changes that the metadata log no longer has.");
+                recover("Recover the quorum. That includes the repair.");
+            }
+            default -> throw new IllegalArgumentException(hold.obstacle().name());
+        }
+    }
+
+    private void stopAndCopy(Repair.Hold hold, String stop) {
+        actions.add(Action.of(Type.STOP, hold.nodes(), stop));
+        keepStopped(hold, "the repair is done.");
+        String stopped = Stream.concat(cluster.down().stream(), hold.nodes().stream()).distinct().sorted().map(String::valueOf)
+            .collect(Collectors.joining(","));
+        actions.add(Action.of(Type.CHECK, "Copy all nodes again, and get the repair from the new copies.")
+            .tool("plan", "--stopped=" + stopped));
+    }
+
+    private void keepStopped(Repair.Hold hold, String until) {
+        if (!hold.held().isEmpty()) {
+            actions.add(Action.of(Type.HOLD, hold.held(), "Leave Kafka stopped until " + until));
+        }
+    }
+
+    private void recover(String text) {
+        String voters = cluster.voters().stream().map(String::valueOf).collect(Collectors.joining(","));
+        actions.add(Action.of(Type.RECOVER_QUORUM, text).tool("recover", "--voters " + (voters.isEmpty() ? "IDS" : voters)
+            + " --plan"));
+    }
+
+    private void askForLogs(List<Integer> brokers) {
+        Map<Boolean, List<Integer>> listed = brokers.stream().collect(Collectors.partitioningBy(id -> analysis.replicas().node(id)
+            .filter(node -> node.node().disks().stream().anyMatch(disk -> disk.contents().listed())).isPresent()));
+        String collect = Action.PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
+        if (!listed.get(true).isEmpty()) {
+            actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the node again with kraft-audit itself, which verifies "
+                + "where each log ends. The shell script notes only the lengths of files, and those prove nothing after a crash.")
+                .run(collect));
+        }
+        if (!listed.get(false).isEmpty()) {
+            actions.add(Action.of(Type.CHECK, listed.get(false), "Collect the node, or copy its whole log directories. If its "
+                + "disks are gone for good, copy its new, empty directories and its server.properties instead. That gives up "
+                + "the messages that only it had.").run(collect));
+        }
+    }
+}

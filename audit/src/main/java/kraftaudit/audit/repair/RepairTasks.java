@@ -1,0 +1,95 @@
+package kraftaudit.audit.repair;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.Step;
+
+/** The calls of the repair program for the steps of a repair, one for each log directory. */
+final class RepairTasks {
+    private final Analysis analysis;
+    private final RestartModel model;
+
+    RepairTasks(Analysis analysis, RestartModel model) {
+        this.analysis = analysis;
+        this.model = model;
+    }
+
+    /** The records that the controller which is furthest behind lacks, and then the batch. */
+    Attachment patch(Repair repair) {
+        BestLog best = model.best().orElseThrow();
+        long from = repair.controllers().stream().mapToLong(best::agreedUpTo).min().orElseThrow();
+        return Attachment.of("metadata", best.from(from), RepairRecords.after(best, repair.batch(), model, analysis));
+    }
+
+    /** @param step a {@link Step.Block} or a {@link Step.Install} */
+    Task onController(Step step, Attachment patch) {
+        BestLog best = model.best().orElseThrow();
+        int node = step.node();
+        long base = best.agreedUpTo(node);
+        long lacking = best.from(base).stream().mapToLong(Attachment.Slice::length).sum();
+        List<KeptLog.Part> segments = best.keptBy(node).segments();
+        KeptLog.Part kept = segments.get(segments.size() - 1);
+        CapturedFile last = best.copy(node).scan().keptSegments().stream().map(Scan::file).filter(file -> file.length() > 0)
+            .reduce((earlier, later) -> later).orElseThrow();
+        String arguments = Task.call("", patch.checksum(), patch.copiedLength() - lacking, base, kept.file().offset()
+            .orElseThrow(),
+            kept.length(), last.offset().orElseThrow(), last.length());
+        String command = (step instanceof Step.Block ? "block" : "install") + " \"$FIX\"/" + patch.name() + arguments;
+        BrokerCopy copy = analysis.replicas().node(node).orElseThrow();
+        return task(copy, copy.node().disks().get(0), "node" + node + "-metadata-" + patch.checksum(), command)
+            .causing(List.of(step)).with(patch);
+    }
+
+    /** @param rescues {@link Step.Save}s and {@link Step.Cut}s */
+    List<Task> rescue(List<Step> rescues) {
+        Map<Disk, List<Step>> byDisk = new LinkedHashMap<>();
+        rescues.stream().sorted(Comparator.comparingInt(Step::node))
+            .forEach(step -> byDisk.computeIfAbsent(folder(step).disk().orElseThrow(), disk -> new ArrayList<>()).add(step));
+        List<Task> tasks = new ArrayList<>();
+        byDisk.forEach((disk, steps) -> {
+            BrokerCopy node = analysis.replicas().node(steps.get(0).node()).orElseThrow();
+            String command = "rescue" + steps.stream().map(step -> " \\\n   " + words(step)).collect(Collectors.joining());
+            String name = "node" + node.id() + "-" + Integer.toHexString((command + disk.id() + node.metadataEnd()).hashCode());
+            Task task = task(node, disk, name, command).causing(steps);
+            tasks.add(analysis.recovery().isPresent() ? task.leaving(new Task.Done(node.id(), name)) : task);
+        });
+        return tasks;
+    }
+
+    private Replica folder(Step step) {
+        if (step instanceof Step.Cut cut) {
+            return model.folder(cut.partition(), cut.node(), cut.folder());
+        }
+        Step.Save save = (Step.Save) step;
+        return model.folder(save.partition(), save.node(), save.folder());
+    }
+
+    private String words(Step step) {
+        Replica replica = folder(step);
+        PartitionFolder.Tail tail = replica.folder().orElseThrow().tail().orElse(new PartitionFolder.Tail(0, 0));
+        long from = step instanceof Step.Cut cut ? cut.from() : ((Step.Save) step).from();
+        return Task.call("", step instanceof Step.Cut ? "cut" : "save", replica.folderName(), from, tail.base(), tail.length());
+    }
+
+    private static Task task(BrokerCopy node, Disk disk, String name, String command) {
+        String identity = Task.call("", disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
+            disk.id().map(DirectoryId::toString).orElse(""));
+        return new Task(List.of(Task.enter(node.node(), disk), "program " + name + identity + " " + command))
+            .with(FixProgram.jar());
+    }
+}

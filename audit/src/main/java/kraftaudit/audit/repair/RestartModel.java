@@ -1,0 +1,91 @@
+package kraftaudit.audit.repair;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.crash.ClusterAtEnd.Node;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.ClusterAtEnd.Process;
+import kraftaudit.replay.crash.Leadership;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Kind;
+
+/**
+ * A capture as the model of a restart sees it.
+ *
+ * @param cluster has only the partitions that a start can affect
+ * @param outlooks of those partitions, by name
+ * @param best    empty if no copy has a metadata log that can be continued
+ */
+public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, Optional<BestLog> best) {
+    private static final RestartModel NONE = new RestartModel(ClusterAtEnd.UNKNOWN, Map.of(), Optional.empty());
+
+    /**
+     * @param forgetful   the voters whose disks are new or from an older snapshot
+     * @param alsoCrashed nodes to take for crashed, although nothing shows it
+     */
+    public static RestartModel of(Analysis analysis, List<Integer> voters, List<Integer> forgetful, List<Integer> ids,
+        List<Integer> alsoCrashed) {
+        Replicas replicas = analysis.replicas();
+        boolean recovering = analysis.recovery().isPresent();
+        boolean allRun = alsoCrashed.isEmpty() && ids.stream().noneMatch(id -> replicas.liveness(id).mayBeDown());
+        // Without any partition folder, the plan of a recovery says what it cannot protect.
+        if (allRun || analysis.end().isEmpty() || recovering && !replicas.areExamined()) {
+            return NONE;
+        }
+        Optional<BestLog> best = recovering ? Optional.empty() : BestLog.of(analysis, voters, forgetful);
+        Map<Integer, Broker.Phase> phases = new HashMap<>();
+        ClusterState end = analysis.end().get();
+        end.entities(Kind.BROKER).forEach(broker -> phases.put(broker.nodeId(), Broker.of(end, broker).phase()));
+        SortedMap<Integer, Node> nodes = new TreeMap<>();
+        Function<Integer, Node> node = id -> {
+            Broker.Phase phase = phases.getOrDefault(id, Broker.Phase.UNREGISTERED);
+            MetadataLog log = recovering ? MetadataLog.REPLACED : best.map(known -> known.status(id)).orElse(MetadataLog.UNFIT);
+            Process process = alsoCrashed.contains(id) ? Process.CRASHED : replicas.liveness(id).process();
+            return new Node(id, process, phase == Broker.Phase.ONLINE || phase == Broker.Phase.UNKNOWN, log);
+        };
+        ids.forEach(id -> nodes.computeIfAbsent(id, node));
+        List<Partition> partitions = new ArrayList<>();
+        Map<String, Outlook> outlooks = new HashMap<>();
+        for (Outlook outlook : replicas.outlooks()) {
+            Optional<Leadership> leadership = outlook.partition().filter(any -> isAffected(outlook, nodes))
+                .flatMap(replicas::leadership);
+            if (leadership.isPresent() && outlooks.putIfAbsent(outlook.name(), outlook) == null) {
+                leadership.get().replicas().forEach(id -> nodes.computeIfAbsent(id, node));
+                partitions.add(new PartitionModel(analysis, outlook, leadership.get(), nodes).partition());
+            }
+        }
+        return new RestartModel(new ClusterAtEnd(nodes, voters, partitions), outlooks, best);
+    }
+
+    /** Under a running leader, a broker that shut down cleanly can only lose what an examined folder holds. */
+    private static boolean isAffected(Outlook outlook, Map<Integer, Node> nodes) {
+        Node leader = nodes.get(outlook.partition().orElseThrow().partitionState().leader());
+        boolean led = leader != null && leader.isRunning();
+        return outlook.replicas().stream().anyMatch(replica -> nodes.containsKey(replica.broker())
+            && switch (nodes.get(replica.broker()).process()) {
+                case RUNNING -> false;
+                case STOPPED_CLEANLY -> !led || replica.folder().isPresent();
+                case CRASHED, WAITING -> true;
+            });
+    }
+
+    /** The folder that the model knows by its place. */
+    public Replica folder(String partition, int broker, String place) {
+        return outlooks.get(partition).replicas().stream()
+            .filter(replica -> replica.broker() == broker && replica.folder().isPresent() && replica.place().equals(place))
+            .findFirst().orElseThrow();
+    }
+}

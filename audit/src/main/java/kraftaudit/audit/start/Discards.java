@@ -1,0 +1,90 @@
+package kraftaudit.audit.start;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.Loss;
+import kraftaudit.replay.crash.Offsets;
+
+/** N06 and N08: the messages that leave their partition whoever leads. The plan saves them, so they are not lost yet. */
+final class Discards {
+    private final RestartModel model;
+
+    /** Why a broker would give messages up. */
+    private enum Reason { OTHER_BRANCH, HOLE, GAP, UNUSED_FOLDER, END_UNKNOWN }
+
+    private record Group(int broker, Reason reason) {
+    }
+
+    private Discards(RestartModel model) {
+        this.model = model;
+    }
+
+    /** One problem for each broker and reason. */
+    static List<Problem> of(Analysis analysis, RestartModel model, List<Loss> losses) {
+        Discards discards = new Discards(model);
+        Map<Group, List<Loss>> groups = losses.stream().collect(Collectors.groupingBy(
+            loss -> new Group(loss.broker(), discards.reason(loss)),
+            () -> new TreeMap<>(Comparator.comparing(Group::reason).thenComparingInt(Group::broker)), Collectors.toList()));
+        return groups.entrySet().stream().map(group -> discards.problem(
+            analysis.replicas().node(group.getKey().broker()).orElseThrow(), group.getKey().reason(), group.getValue())).toList();
+    }
+
+    private Replica folder(Loss loss) {
+        return model.folder(loss.partition(), loss.broker(), loss.folder());
+    }
+
+    private Reason reason(Loss loss) {
+        if (loss.kind() != Loss.Kind.LEFT_OVER) {
+            return loss.kind() == Loss.Kind.GAP ? Reason.GAP : Reason.OTHER_BRANCH;
+        } else if (!folder(loss).isServed()) {
+            return Reason.UNUSED_FOLDER;
+        }
+        return folder(loss).hasHole() ? Reason.HOLE : Reason.END_UNKNOWN;
+    }
+
+    private Problem problem(BrokerCopy node, Reason reason, List<Loss> losses) {
+        List<Replica> folders = losses.stream().map(this::folder).distinct().toList();
+        String names = BrokerRows.names(folders);
+        String what = switch (reason) {
+            case OTHER_BRANCH -> "it would discard " + count(folders) + " of " + names + ", which the new leader lacks";
+            case HOLE -> "it would cut " + Names.some(folders.stream().map(one -> one.partition() + " at offset " + one.log()
+                .end()))
+                + ", where the log has a hole, and discard the batches behind it";
+            case GAP -> (folders.size() == 1 ? "its log of " : "its logs of ") + names
+                + Names.verb(folders.size(), "has a gap", "have gaps") + " between two segments, which Kafka does not notice";
+            case UNUSED_FOLDER -> "it does not use " + Names.some(folders.stream().map(Replica::place))
+                + " and may delete what is there, although no replica has all these messages";
+            case END_UNKNOWN -> "it missed an unclean election of " + names
+                + ", and these files do not show what it would discard";
+        };
+        boolean committed = reason == Reason.OTHER_BRANCH && losses.stream()
+            .anyMatch(loss -> !loss.records().below(folder(loss).committedEnd()).isEmpty() && folder(loss).discard()
+                .map(Replica.Discard::losesCommitted).orElse(true));
+        String rule = reason == Reason.HOLE || reason == Reason.GAP ? "N08" : CrashChecks.RULE;
+        Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
+        String why = "From broker " + node.id() + ", the plan saves " + OffsetWords.some(offsets) + ".";
+        if (reason == Reason.GAP) {
+            why = "Broker " + node.id() + " lacks " + OffsetWords.some(offsets)
+                + ". Consumers would miss those whenever it leads.";
+        }
+        List<String> reasons = Stream.concat(Stream.of(why), OffsetWords.meaning(offsets.keySet()).stream()).toList();
+        String summary = "Do not start broker " + node.id() + ": " + what + ".";
+        return Problem.of(rule, committed ? Effect.LOSES : Effect.ENDANGERS, node, what + " (" + OffsetWords.all(offsets) + ")",
+            CrashChecks.FOLLOW_THE_PLAN).affecting(folders).assessed(assessment -> assessment.saying(summary).because(reasons));
+    }
+
+    /** The messages are counted where the leader is certain and the batch headers are here. */
+    private static String count(List<Replica> folders) {
+        return folders.stream().allMatch(folder -> folder.discard().isPresent()) ? MessageChecks.count(folders) : "messages";
+    }
+}

@@ -1,0 +1,53 @@
+package kraftaudit.audit.start;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.fix.MetadataRepair;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.crash.RepairBatch;
+
+/** N06: the traces of a repair that one of our plans made or began. */
+final class EarlierRepairs {
+    private EarlierRepairs() {
+    }
+
+    static List<Problem> of(Analysis analysis) {
+        List<Problem> found = new ArrayList<>();
+        List<BrokerCopy> blocked = analysis.replicas().nodes().stream()
+            .filter(node -> BrokerCopy.history(node.node(), analysis.cluster()).filter(BrokerCopy::isBlocked).isPresent())
+                .toList();
+        blocked.forEach(node -> found.add(Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node,
+            "a repair was begun there and not finished", CrashChecks.FOLLOW_THE_PLAN).assessed(assessment -> assessment
+                .because("The file " + MetadataRepair.BLOCK
+                    + " in its metadata log folder keeps it from starting until then."))));
+        analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.ProducerIds.class))
+            .filter(RepairBatch::isSignature).filter(any -> blocked.isEmpty()).forEach(mark -> found.add(done(analysis, mark)));
+        return found;
+    }
+
+    private static Problem done(Analysis analysis, Event.ProducerIds mark) {
+        String what = "kraft-audit's repair after the crash at " + TimeWords.second(mark.at().timestamp())
+            + " is in the metadata "
+            + "log, in epoch " + mark.at().epoch();
+        Assessment assessment = Assessment.of(Urgency.OVER, mark, what + ".").at(mark.at().timestamp())
+            .because("It let only complete replicas lead. Kafka may call the first elections after it unclean, but they lose "
+                + "nothing.");
+        if (mark.at().offset() == analysis.last().offset()) {
+            Nodes nodes = Nodes.of(analysis);
+            assessment = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The repair is in the metadata log, and no quorum has "
+                + "started from it yet.").as(Assessment.Role.CAUSE).needs(Action.start(nodes.all()));
+        }
+        return new Problem(CrashChecks.RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment));
+    }
+}

@@ -1,0 +1,138 @@
+package kraftaudit.audit.start;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.BestReplica;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.crash.ReplicaLog;
+
+/** N12: what a crash has taken from every replica, and what that can do to transactions. No plan can bring it back. */
+final class MissingMessages {
+    private static final int NAMED = 3;
+
+    private final Analysis analysis;
+    private final RestartModel model;
+    private final Map<String, Offsets> committed = new LinkedHashMap<>();
+    private final Map<String, Offsets> ifCrashed = new LinkedHashMap<>();
+    private final Map<String, Offsets> inGaps = new LinkedHashMap<>();
+    private final Map<String, Long> openTransactions = new LinkedHashMap<>();
+
+    private MissingMessages(Analysis analysis) {
+        this.analysis = analysis;
+        model = Nodes.model(analysis);
+    }
+
+    static List<Problem> of(Analysis analysis) {
+        if (!analysis.replicas().areExamined()) {
+            return List.of();
+        }
+        MissingMessages missing = new MissingMessages(analysis);
+        missing.model.cluster().partitions().stream()
+            .filter(partition -> partition.replicas().stream().allMatch(replica -> replica.log().isPresent()))
+            .forEach(missing::examine);
+        return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages of %s are on no copied disk"),
+            missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
+                "committed messages of %s are missing, unless the broker was copied while it ran"),
+            missing.problem(missing.inGaps, Urgency.UNCERTAIN,
+                "messages that may have been acknowledged are missing from the middle of %s on every replica"),
+            missing.transactions()).flatMap(Optional::stream).toList();
+    }
+
+    private static Stream<ReplicaLog> logs(Partition partition) {
+        return partition.replicas().stream().flatMap(replica -> replica.log().stream());
+    }
+
+    private void examine(Partition partition) {
+        ClusterAtEnd.Replica best = BestReplica.of(partition).orElseThrow();
+        ReplicaLog log = best.log().orElseThrow();
+        Offsets onDisks = Stream.concat(logs(partition).map(ReplicaLog::records),
+            partition.leftovers().stream().map(ClusterAtEnd.Leftover::records)).reduce(Offsets.NONE, Offsets::plus);
+        ClusterAtEnd.Replica witness = partition.replicas().stream()
+            .max(Comparator.comparingLong(replica -> replica.log().orElseThrow().highWatermark())).orElseThrow();
+        long highWatermark = witness.log().orElseThrow().highWatermark();
+        Offsets missing = Offsets.between(log.start(), highWatermark).minus(onDisks);
+        if (!missing.isEmpty()) {
+            (hasCrashed(witness.broker()) ? committed : ifCrashed).put(partition.name(), missing);
+        }
+        Offsets gaps = log.gaps().from(highWatermark).minus(onDisks);
+        if (!gaps.isEmpty()) {
+            inGaps.put(partition.name(), gaps);
+        }
+        if (partition.replicas().stream().noneMatch(partition::vouches) && !log.folder().isEmpty()
+            && !model.cluster().running().contains(best.broker())) {
+            Replica folder = model.folder(partition.name(), best.broker(), log.folder());
+            folder.disk().filter(disk -> !disk.stoppedInOrder()).flatMap(disk -> disk.recovered(folder.folder().orElseThrow()))
+                .flatMap(recovered -> recovered.openTransactions().stream().findFirst())
+                .ifPresent(offset -> openTransactions.put(partition.name(), offset));
+        }
+    }
+
+    /** One live copy can end below its own high watermark. Several nodes that end at the same moment were not live. */
+    private boolean hasCrashed(int broker) {
+        Liveness own = analysis.replicas().liveness(broker);
+        return own.isKnownDown() && own != Liveness.OLDER_DISK || analysis.replicas().nodes().stream()
+            .map(node -> analysis.replicas().liveness(node.id()))
+            .filter(liveness -> liveness.mayBeDown() && !liveness.isKnownDown()).count() > 1;
+    }
+
+    /** @param clause with {@code %s} for the partitions */
+    private Optional<Problem> problem(Map<String, Offsets> losses, Urgency urgency, String clause) {
+        if (losses.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = List.copyOf(losses.keySet());
+        List<Replica> folders = names.stream().flatMap(name -> model.outlooks().get(name).best(Replica::isServed).stream())
+            .toList();
+        String what = clause.formatted(Names.some(names.stream()));
+        String offsets = OffsetWords.all(losses);
+        Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(names.size() <= NAMED
+            ? what + ": " + offsets
+            : what)).affecting(names).about(folders.stream().map(Replica::broker).distinct().sorted().toList())
+            .shownBy(folders.stream().map(Replica::place).toList())
+            .because(names.size() <= NAMED ? List.of() : List.of("Missing: " + OffsetWords.some(losses) + "."))
+            .because(OffsetWords.meaning(names));
+        if (losses != inGaps) {
+            assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
+                + "may "
+                + "have been. New messages reuse the lost offsets, so consumers can skip some.")
+                .needs(Action.of(Action.Type.CHECK, "If a backup or another disk has more of " + Names.some(names.stream())
+                    + ", add it and repeat the audit before these brokers start."));
+        }
+        return Optional.of(new Problem(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
+            Where.nowhere(), what + ": " + offsets, List.of(), Optional.of(assessment)));
+    }
+
+    private Optional<Problem> transactions() {
+        if (openTransactions.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = List.copyOf(openTransactions.keySet());
+        String what = Names.some(names.stream()) + Names.verb(names.size(), "ends", "end") + " in an open transaction, whose "
+            + "commit marker may have been lost in the crash";
+        String offsets = names.stream().map(name -> name + " from offset " + openTransactions.get(name))
+            .collect(Collectors.joining("; "));
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, MissingMessages.class, what + ".").affecting(names)
+            .because("Kafka aborts a transaction whose commit is lost. Its messages stay in the log, but consumers with "
+                + "read_committed skip them. No repair can prevent that.");
+        return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,
+            List.of(), Optional.of(assessment)));
+    }
+}

@@ -1,0 +1,220 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.KraftAudit;
+import org.junit.jupiter.api.condition.OS;
+import kraftaudit.audit.Captures;
+import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.RepairPlanner;
+import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Crashes of real Kafka with faults beyond a short tail. The expected offsets come from what the clients were told and from
+ * kafka-dump-log.sh.
+ */
+class SecondDefectTest {
+    private static final String METADATA = "data/__cluster_metadata-0/00000000000000000000.log";
+
+    @TempDir
+    private Path folder;
+
+    private static Path crash(String name) {
+        return Path.of("src/test/crashes", name + ".tar.xz");
+    }
+
+    private static String plan(Path capture, String... options) {
+        return Ran.run(Stream.concat(Stream.of("plan", capture.toString()), Stream.of(options)).toArray(String[]::new)).flat();
+    }
+
+    private static Repair repair(Path capture) throws Exception {
+        try (KraftAudit audit = KraftAudit.read(capture)) {
+            return RepairPlanner.plan(Nodes.model(audit.audit().clusters().get(0).analysis()).cluster(), List.of(), Set.of());
+        }
+    }
+
+    private static void has(String said, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(said.contains(part), "no \"" + part + "\" in: " + said));
+    }
+
+    /** Half of these files kept their length and end in zeros. */
+    @Test
+    void theLengthOfAFileProvesNothingAfterACrash() {
+        String said = plan(crash("collect-and-zeros"));
+        has(said, "On nodes 1, 2 and 3: Leave Kafka stopped", "kraft-audit collect LOG_DIRECTORY");
+        assertFalse(said.contains("Start node"), said);
+    }
+
+    /** The brokers' metadata logs end up to 21 seconds before the controller's. A plain start lost 98 messages. */
+    @Test
+    void brokersThatLostTheEndOfTheirMetadataLogsStillCrashedTogether() {
+        has(plan(crash("broker-metadata-tails")), "If brokers 1, 2 and 3 are down, do not start them yet",
+            "complete replicas of 12 partitions", "Start nodes 1, 2, 3 and 7");
+    }
+
+    /** Node 2's ledger-0 has 0-55 and 64-79, and node 3's ledger-2 has 0-47 and 62-79. Only node 1 has all of ledger-2. */
+    @Test
+    void aReplicaWithAGapDoesNotLeadAndIsCutThere() throws Exception {
+        Repair repair = repair(crash("gap-before-last-segment"));
+        assertEquals(List.of(1), repair.batch().elections().get("ledger-2").isr());
+        assertEquals(List.of(2), repair.batch().elections().get("ledger-3").isr());
+        assertEquals(Set.of(1, 3), Set.copyOf(repair.batch().elections().get("ledger-0").isr()));
+        assertTrue(repair.rescues().containsAll(List.of(new Step.Cut(2, "ledger-0", "node2/data/ledger-0", 56),
+            new Step.Cut(3, "ledger-2", "node3/data/ledger-2", 48))), repair.rescues()::toString);
+        has(plan(crash("gap-before-last-segment")), "ledger-0 offsets 78 to 79");
+    }
+
+    /** Node 3's orders-0 lacks 172 and 173. No replica of events-0 has 158 to 173, but they lie behind a hole. */
+    @Test
+    void twoHalfReplicasLoseNothingThatCanBeSaved() throws Exception {
+        assertTrue(repair(crash("two-half-replicas")).rescues().stream().anyMatch(step -> step instanceof Step.Cut cut
+            && cut.node() == 3 && cut.partition().equals("orders-0") && cut.from() == 172));
+        String said = plan(crash("two-half-replicas"));
+        has(said, "events-0 offsets 158 to 173");
+        assertFalse(said.contains("LOST"), said);
+    }
+
+    @Test
+    void kafka3LogsNoWarningButStillShowsALoss() {
+        has(Ran.run("audit", "--details", crash("restarted-before-the-copy").toString()).flat(), "events-2 offsets 426 to 465");
+    }
+
+    @Test
+    void anOpenTransactionIsNamedAndTheOnlyControllerIsStarted() {
+        has(plan(crash("commit-marker-lost")), "payments-1 end in an open transaction", "Start nodes 1, 2, 3, 4 and 7");
+    }
+
+    /** Broker 13 is the last known leader of four offline partitions, and its disk is empty. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEmptyLastLeaderIsNeitherFormattedNorStarted(boolean inImage) throws IOException {
+        Captures.unpack(crash("image-formats-itself"), folder);
+        if (!inImage) {
+            Files.writeString(folder.resolve("node13/server.properties"), "node.id=13\nprocess.roles=broker\nlog.dirs=/k/data\n");
+            Files.delete(folder.resolve("node13/env"));
+        }
+        String said = plan(folder);
+        has(said, "Do not start broker 13 yet", inImage ? "its image formats it" : "is empty and not formatted");
+        assertFalse(said.contains("Start broker") || said.contains("kafka-storage.sh"), said);
+    }
+
+    @Test
+    void aDirectoryThatIsOnlyForMetadataServesNoPartition() throws IOException {
+        Captures.unpack(crash("replica-into-metadata-dir"), folder);
+        Samples.copy(folder.resolve("node11/data/invoices-0"), folder.resolve("node13/metadata/invoices-0"));
+        has(Ran.run("partitions", "--stopped", "--topic", "invoices", folder.toString()).flat(), "broker 13 UNUSED",
+            "invoices-0 has no folder on broker 13", "Let only the complete replicas");
+    }
+
+    @Test
+    void aControllerOfADynamicQuorumGetsAFormatCommandThatKafkaAccepts() {
+        has(plan(crash("jbod-format-flags"), "--stopped"),
+            "--ignore-formatted --cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers");
+    }
+
+    /** With retention.bytes, real Kafka deleted 10 of the 13 remote segments. */
+    @Test
+    void aTieredTopicIsLimitedOnlyLocally() {
+        has(Ran.run("disk", crash("tiered-limit").toString()).flat(), "--add-config local.retention.bytes=BYTES");
+    }
+
+    private void copy(String capture) throws IOException {
+        Samples.copy(Captures.folder(capture), folder);
+    }
+
+    /** As retention leaves an idle partition: one empty segment, named after the end offset. */
+    private void expire(String partition, long end) throws IOException {
+        Path epochs = folder.resolve(partition).resolve("leader-epoch-checkpoint");
+        List<String> lines = Files.readAllLines(epochs);
+        try (Stream<Path> files = Files.list(epochs.getParent())) {
+            for (Path file : files.filter(path -> path.getFileName().toString().startsWith("0")).toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.createFile(epochs.resolveSibling("%020d.log".formatted(end)));
+        Files.writeString(epochs, "0\n1\n" + lines.get(lines.size() - 1).split(" ")[0] + " " + end + "\n");
+    }
+
+    @Test
+    void aLogThatRetentionHasEmptiedCanBeTheBest() throws IOException {
+        copy("stale-survivor");
+        expire("node2/data/orders-2", 23);
+        expire("node3/data/orders-2", 23);
+        has(Ran.run("partitions", "--details", "--topic", "orders-2", folder.toString()).flat(), "best replica on broker 3");
+        expire("node1/data/orders-2", 5);
+        has(Ran.run("recover", "--voters", "1", "--plan", folder.toString()).flat(), "lets only the complete replicas of");
+    }
+
+    @Test
+    void aShortReplicaWithASecondDefectDoesNotLead() throws Exception {
+        copy("power-loss-before");
+        Path epochs = folder.resolve("node1/data/clicks-0/leader-epoch-checkpoint");
+        Files.write(epochs, new byte[(int) Files.size(epochs)]);
+        Files.move(folder.resolve("node2/data/profiles-0"), folder.resolve("gone"));
+        RepairBatch batch = repair(folder).batch();
+        assertFalse(batch.elections().get("clicks-0").isr().contains(1), batch::toString);
+        assertFalse(batch.elections().get("profiles-0").isr().contains(2), batch::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"power-loss-before,node3,24870,1 and 2", "short-tail-before,node1,18937,2 and 3"})
+    void theOtherVotersFormAQuorumWithoutADamagedOne(String capture, String node, int position, String others)
+        throws IOException {
+        copy(capture);
+        byte[] log = Files.readAllBytes(folder.resolve(node).resolve(METADATA));
+        log[position] ^= 1;
+        Files.write(folder.resolve(node).resolve(METADATA), log);
+        has(plan(folder, "--stopped"), "To bring the node back", "On nodes " + others + ": Let only the complete replicas",
+            "Start nodes " + others);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gap-before-last-segment", "two-half-replicas"})
+    @DisabledOnOs(OS.WINDOWS)
+    void verifiedArchivesGiveTheRepairOfTheWholeDirectories(String name, @TempDir Path archives) throws Exception {
+        Captures.unpack(crash(name), folder);
+        for (String node : List.of("node1", "node2", "node3")) {
+            StringWriter err = new StringWriter();
+            try (OutputStream out = Files.newOutputStream(archives.resolve(node + ".tar"))) {
+                assertEquals(0, CommandLineTool.run(new String[] {"collect", folder.resolve(node).toString()}, out,
+                    new PrintWriter(err), Terminal.NONE), err::toString);
+            }
+        }
+        assertEquals(summaries(folder), summaries(archives));
+    }
+
+    /** The diagnoses about messages, and the steps. */
+    private static List<String> summaries(Path capture) throws IOException {
+        JsonNode answer = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", capture.toString()).out());
+        List<String> lines = new ArrayList<>(answer.get("plan").findValuesAsText("text"));
+        for (JsonNode diagnosis : answer.get("diagnoses")) {
+            if (diagnosis.get("rules").toString().contains("\"N")) {
+                lines.add(diagnosis.get("summary").asText() + diagnosis.get("cause").asText() + diagnosis.get("partitions"));
+            }
+        }
+        return lines;
+    }
+}

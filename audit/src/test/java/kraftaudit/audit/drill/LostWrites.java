@@ -1,0 +1,91 @@
+package kraftaudit.audit.drill;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a power loss does to the files of one log directory. Only what Kafka had not synced can be lost. */
+final class LostWrites {
+    private final Path directory;
+    private final Random random;
+
+    /** How the logs of a drill lose their ends. */
+    enum Kind {
+        /** Some end in a torn batch, and some lose a page from the middle. */
+        CUT_TAILS,
+        /** The files keep their lengths. */
+        ZERO_TAILS,
+        /** The segment before the last also ends short, on the border of a batch. */
+        SHORT_SEGMENTS,
+        /** No log ends below its own high watermark, so nothing shows the crash. */
+        ABOVE_HIGH_WATERMARK
+    }
+
+    LostWrites(Path directory, Random random) {
+        this.directory = directory;
+        this.random = random;
+    }
+
+    /** About half of the partitions lose 2 to 50 batches. */
+    void inPartitions(Kind kind) throws IOException {
+        Map<Path, List<Path>> byFolder = Segments.below(directory).stream()
+            .collect(Collectors.groupingBy(Path::getParent, TreeMap::new, Collectors.toList()));
+        for (Map.Entry<Path, List<Path>> folder : byFolder.entrySet()) {
+            List<Path> segments = folder.getValue();
+            Path last = segments.get(segments.size() - 1);
+            int lost = 2 + random.nextInt(49);
+            if (random.nextBoolean()) {
+                loseTail(kind, last, lost);
+            }
+            if (kind == Kind.CUT_TAILS && random.nextInt(6) == 0) {
+                Segments.losePage(last, random.nextInt(3));
+            }
+            if (kind == Kind.SHORT_SEGMENTS && segments.size() > 1 && random.nextInt(3) == 0) {
+                Segments.cut(segments.get(segments.size() - 2), 1 + random.nextInt(5), false);
+            }
+        }
+    }
+
+    private void loseTail(Kind kind, Path segment, int lost) throws IOException {
+        switch (kind) {
+            case ZERO_TAILS -> Segments.zeroTail(segment, lost);
+            case ABOVE_HIGH_WATERMARK -> Segments.cut(segment,
+                Math.min(lost, Segments.batchesAbove(segment, highWatermark(segment.getParent()))), false);
+            default -> Segments.cut(segment, lost, random.nextInt(8) == 0);
+        }
+    }
+
+    private long highWatermark(Path folder) throws IOException {
+        String start = folder.getFileName().toString().replaceFirst("-([0-9]+)$", " $1 ");
+        return Files.readAllLines(directory.resolve("replication-offset-checkpoint")).stream()
+            .filter(line -> line.startsWith(start))
+            .mapToLong(line -> Long.parseLong(line.substring(start.length()))).findFirst().orElse(0);
+    }
+
+    /** Only voters sync the metadata log. */
+    void inMetadataLog() throws IOException {
+        Segments.cut(directory.resolve("__cluster_metadata-0/00000000000000000000.log"), random.nextInt(12), false);
+    }
+
+    /** One partition has a second defect: its folder is gone, or its file of leader epochs is all zeros. */
+    String secondDefect(String partition) throws IOException {
+        Path epochs = directory.resolve(partition).resolve("leader-epoch-checkpoint");
+        if (random.nextBoolean()) {
+            Files.write(epochs, new byte[(int) Files.size(epochs)]);
+            return "ZEROED_EPOCHS";
+        }
+        try (Stream<Path> files = Files.walk(directory.resolve(partition))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+        return "MISSING_FOLDER";
+    }
+}

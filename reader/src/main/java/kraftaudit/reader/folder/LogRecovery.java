@@ -1,0 +1,107 @@
+package kraftaudit.reader.folder;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.reader.folder.RecoveredLog.Run;
+import kraftaudit.reader.folder.SoundBatches.Batch;
+
+/**
+ * Does on paper what Kafka does with a partition after a crash. It verifies every segment from the recovery point on, and cuts
+ * the log at the first batch that is not sound. Pages reach the disk in any order, so sound batches can follow.
+ */
+public final class LogRecovery {
+    private final Path folder;
+    private final List<Run> kept = new ArrayList<>();
+    private final List<Run> behindHole = new ArrayList<>();
+    private final List<Run> gaps = new ArrayList<>();
+    /** The first offset of each open transaction, by producer. */
+    private final Map<Long, Long> open = new HashMap<>();
+    private Optional<RecoveredLog.Hole> cut = Optional.empty();
+    private long end;
+
+    private LogRecovery(Path folder) {
+        this.folder = folder;
+    }
+
+    /** @param segments their base offsets, ascending; at least one */
+    public static RecoveredLog of(Path folder, List<Long> segments, long recoveryPoint) throws IOException {
+        LogRecovery recovery = new LogRecovery(folder);
+        int first = 0;
+        while (first + 1 < segments.size() && segments.get(first + 1) <= recoveryPoint) {
+            recovery.join(segments.get(first), segments.get(first + 1));
+            first++;
+        }
+        recovery.end = segments.get(first);
+        for (long base : segments.subList(first, segments.size())) {
+            recovery.verify(base);
+        }
+        List<Run> kept = recovery.kept;
+        return new RecoveredLog(segments.get(first), recovery.end, kept.isEmpty() ? -1 : kept.get(kept.size() - 1).epoch(), kept,
+            recovery.behindHole, recovery.gaps, recovery.cut.filter(any -> !recovery.behindHole.isEmpty()),
+            recovery.open.values().stream().sorted().toList());
+    }
+
+    /** Kafka does not look at a segment below the recovery point, but an earlier crash can have left it short. */
+    private void join(long base, long next) throws IOException {
+        try (SegmentHeaders headers = new SegmentHeaders(folder, base)) {
+            headers.skipTowards(Long.MAX_VALUE);
+            OptionalLong reached = headers.length() == 0 ? OptionalLong.of(base) : OptionalLong.empty();
+            for (Optional<SegmentHeaders.Header> header = headers.next(); header.isPresent(); header = headers.next()) {
+                reached = OptionalLong.of(header.get().end());
+            }
+            if (headers.isAtEnd() && reached.orElse(next) < next) {
+                gaps.add(new Run(-1, reached.getAsLong(), next));
+            }
+        }
+    }
+
+    private void verify(long base) throws IOException {
+        if (cut.isEmpty() && base > end) {
+            gaps.add(new Run(-1, end, base));
+            end = base;
+        }
+        try (SoundBatches batches = new SoundBatches(folder.resolve(SegmentHeaders.name(base, ".log")), base)) {
+            long position = 0;
+            for (Optional<Batch> next = batches.next(); next.isPresent(); next = batches.next()) {
+                if (next.get().position() > position && cut.isEmpty()) {
+                    cut = Optional.of(new RecoveredLog.Hole(base, position));
+                }
+                take(next.get());
+                position = next.get().endPosition();
+            }
+            if (position < batches.length() && cut.isEmpty()) {
+                cut = Optional.of(new RecoveredLog.Hole(base, position));
+            }
+        }
+    }
+
+    private void take(Batch batch) {
+        if (cut.isPresent()) {
+            append(behindHole, batch.epoch(), batch.offset(), batch.end());
+            return;
+        }
+        // Within a segment, only compaction skips offsets.
+        append(kept, batch.epoch(), end, batch.end());
+        end = batch.end();
+        if (batch.control()) {
+            open.remove(batch.transaction());
+        } else if (batch.transaction() >= 0) {
+            open.putIfAbsent(batch.transaction(), batch.offset());
+        }
+    }
+
+    private static void append(List<Run> runs, int epoch, long from, long to) {
+        int last = runs.size() - 1;
+        if (last >= 0 && runs.get(last).epoch() == epoch && runs.get(last).to() == from) {
+            runs.set(last, new Run(epoch, runs.get(last).from(), to));
+        } else {
+            runs.add(new Run(epoch, from, to));
+        }
+    }
+}

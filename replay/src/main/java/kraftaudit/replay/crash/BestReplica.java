@@ -1,0 +1,55 @@
+package kraftaudit.replay.crash;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.ClusterAtEnd.Replica;
+
+/** Chooses the log that a partition should go on with. */
+public final class BestReplica {
+    private BestReplica() {
+    }
+
+    /** The one with the most records, on the branch that has the latest leader epoch. Empty if no log is known. */
+    public static Optional<Replica> of(Partition partition) {
+        List<Replica> known = partition.replicas().stream().filter(replica -> replica.log().isPresent()).toList();
+        Comparator<Replica> byEnd = Comparator.comparingInt((Replica replica) -> lastEpoch(log(replica), known))
+            .thenComparingLong(replica -> log(replica).end());
+        return known.stream().max(byEnd).flatMap(latest -> {
+            List<Replica> branch = known.stream().filter(replica -> isOnBranch(log(replica), log(latest))).toList();
+            long start = branch.stream().mapToLong(replica -> log(replica).start()).max().orElseThrow();
+            return branch.stream()
+                .max(Comparator.comparingLong((Replica replica) -> log(replica).records().from(start).count())
+                    .thenComparing(replica -> log(replica).gaps().isEmpty()).thenComparing(byEnd));
+        });
+    }
+
+    /** The brokers whose logs have exactly the records of the best one. */
+    static List<Integer> complete(Partition partition, ReplicaLog best) {
+        return partition.replicas().stream().filter(replica -> replica.log().filter(log -> log.end() == best.end()
+            && log.lacks(best.records()).isEmpty() && best.lacks(log.records()).isEmpty()).isPresent())
+            .map(Replica::broker).toList();
+    }
+
+    private static ReplicaLog log(Replica replica) {
+        return replica.log().orElseThrow();
+    }
+
+    /** Behind a gap in the latest log, only the epochs can tell the branch. */
+    private static boolean isOnBranch(ReplicaLog log, ReplicaLog latest) {
+        return log == latest || log.end() <= latest.end() && !log.records().conflictsWith(latest.records());
+    }
+
+    /** Retention can empty a log, which then has no last batch. It had got at least as far as the others below its end. */
+    private static int lastEpoch(ReplicaLog log, List<Replica> all) {
+        if (!log.records().isEmpty()) {
+            return log.lastEpoch();
+        }
+        int others = all.stream().flatMap(replica -> log(replica).records().below(log.end()).stretches().stream())
+            .mapToInt(Offsets.Stretch::epoch).max().orElse(-1);
+        boolean continued = all.stream().anyMatch(replica -> log(replica).end() > log.end() && log(replica).start() <= log.end()
+            && !log(replica).records().from(log.end()).isEmpty());
+        return continued || log.end() == 0 ? others : Math.max(others, log.lastEpoch());
+    }
+}

@@ -1,0 +1,127 @@
+package kraftaudit.replay.crash;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Everything that decides what a restart does to the messages of a cluster.
+ *
+ * @param nodes  by id: the voters, and every broker that has a replica
+ * @param voters empty if they are unknown
+ */
+public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions) {
+    public static final ClusterAtEnd UNKNOWN = new ClusterAtEnd(new TreeMap<>(), List.of(), List.of());
+
+    public ClusterAtEnd {
+        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        voters = List.copyOf(voters);
+        partitions = List.copyOf(partitions);
+    }
+
+    /** What became of a node's process. */
+    public enum Process {
+        RUNNING,
+        STOPPED_CLEANLY,
+        CRASHED,
+        /** It runs without a quorum, and may have crashed before. If it has not, its logs can still be growing. */
+        WAITING;
+
+        public boolean mayHaveCrashed() {
+            return this == CRASHED || this == WAITING;
+        }
+    }
+
+    /** What a node's metadata log is good for. */
+    public enum MetadataLog {
+        /** It has everything that the node acknowledged, and the best log can continue it. */
+        SOUND,
+        /**
+         * It is sound, but lacks records on which the leaders and ISRs here depend, and a quorum can form without them. They are
+         * an earlier repair that has not reached every controller, or changes that were not committed before a crash.
+         */
+        LACKS_DECISIONS,
+        /** A recovery stops the node and gives it a new log. */
+        REPLACED,
+        /** It was not copied, or is damaged, new or from an older disk. */
+        UNFIT,
+        /** It knows committed records that the best log lacks. */
+        AHEAD
+    }
+
+    /** @param unfenced whether the metadata shows the broker as running */
+    public record Node(int id, Process process, boolean unfenced, MetadataLog metadataLog) {
+        public boolean isRunning() {
+            return process == Process.RUNNING;
+        }
+    }
+
+    /**
+     * One assigned replica.
+     *
+     * @param log                 empty if it was not examined, or not verified, or is still changing
+     * @param intact              whether it still has everything that it acknowledged
+     * @param missedUncleanLeader whether a leader that may lack committed records has taken over since its last batch
+     */
+    public record Replica(int broker, Optional<ReplicaLog> log, boolean intact, boolean missedUncleanLeader) {
+    }
+
+    /**
+     * Records that a broker discards when it starts, whoever leads: those behind a hole, or in a folder that it deletes.
+     *
+     * @param committed those of them that a high watermark or an unclean election gives reason to keep in any case
+     */
+    public record Leftover(int broker, String folder, Offsets records, Offsets committed) {
+    }
+
+    /** One partition, with a replica for each assigned broker. */
+    public record Partition(String name, String topic, Leadership leadership, int leaderEpoch, List<Replica> replicas,
+        List<Leftover> leftovers) {
+        public Partition {
+            replicas = List.copyOf(replicas);
+            leftovers = List.copyOf(leftovers);
+        }
+
+        public Replica replica(int broker) {
+            return replicas.stream().filter(replica -> replica.broker() == broker).findFirst().orElseThrow();
+        }
+
+        /** Whether a replica is certain to hold every record that the current branch has committed. */
+        public boolean vouches(Replica replica) {
+            return replica.intact()
+                && (leadership.isr().contains(replica.broker()) || leadership.eligible().contains(replica.broker()));
+        }
+
+        Partition with(int broker, ReplicaLog log, boolean intact) {
+            return new Partition(name, topic, leadership, leaderEpoch, replicas.stream().map(replica -> replica.broker() != broker
+                ? replica : new Replica(broker, Optional.of(log), intact, replica.missedUncleanLeader())).toList(), leftovers);
+        }
+    }
+
+    /** Whether some nodes can elect a leader among themselves. They are assumed to if the voters are unknown. */
+    public boolean isMajority(Collection<Integer> ids) {
+        return voters.isEmpty() || voters.stream().filter(ids::contains).count() > voters.size() / 2;
+    }
+
+    /** Whether the stopped controllers have to be given the best log before anything can be said about a start. */
+    public boolean isUnsettled() {
+        return nodes.values().stream().anyMatch(node -> node.metadataLog() == MetadataLog.LACKS_DECISIONS && !node.isRunning());
+    }
+
+    public List<Integer> running() {
+        return nodes.values().stream().filter(Node::isRunning).map(Node::id).toList();
+    }
+
+    public List<Integer> down() {
+        return nodes.values().stream().filter(node -> !node.isRunning()).map(Node::id).toList();
+    }
+
+    /** Whether the leader in the metadata runs, so that no start elects another one. */
+    public boolean isLed(Partition partition) {
+        Node leader = nodes.get(partition.leadership().leader());
+        return leader != null && leader.isRunning() && leader.unfenced();
+    }
+}

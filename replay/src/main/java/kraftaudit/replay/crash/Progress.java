@@ -1,0 +1,135 @@
+package kraftaudit.replay.crash;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+
+/** A cluster while steps are applied to it, and what starting its nodes would cost at that point. */
+final class Progress {
+    private final ClusterAtEnd cluster;
+    private final Forecast forecast;
+    private final Map<String, Partition> partitions = new LinkedHashMap<>();
+    private final Map<String, Offsets> saved = new HashMap<>();
+    private final Set<Integer> blocked = new HashSet<>();
+    private final Map<Integer, RepairBatch> installed = new HashMap<>();
+    private final Set<Integer> started = new HashSet<>();
+
+    Progress(ClusterAtEnd cluster) {
+        this.cluster = cluster;
+        forecast = new Forecast(cluster.nodes()::get);
+        cluster.partitions().forEach(partition -> partitions.put(partition.name(), partition));
+        started.addAll(cluster.running());
+    }
+
+    void apply(Step step) {
+        if (step instanceof Step.Block) {
+            blocked.add(step.node());
+        } else if (step instanceof Step.Install install) {
+            installed.put(install.node(), install.batch());
+            blocked.remove(install.node());
+        } else if (step instanceof Step.Save save) {
+            save(partitions.get(save.partition()), save.node(), save.folder(), save.from());
+        } else if (step instanceof Step.Cut cut) {
+            Partition partition = partitions.get(cut.partition());
+            save(partition, cut.node(), cut.folder(), cut.from());
+            ReplicaLog shorter = partition.replica(cut.node()).log().orElseThrow().cutAt(cut.from());
+            partitions.put(cut.partition(), partition.with(cut.node(), shorter, false));
+        } else if (step instanceof Step.Serve serve) {
+            partitions.computeIfPresent(serve.partition(), (name, partition) -> partition.with(serve.node(), serve.log(),
+                cluster.nodes().get(serve.node()).process() == ClusterAtEnd.Process.STOPPED_CLEANLY
+                    && serve.log().end() >= serve.log().highWatermark()));
+        } else if (step instanceof Step.Start) {
+            started.add(step.node());
+        }
+    }
+
+    private void save(Partition partition, int broker, String folder, long from) {
+        Stream<Offsets> served = partition.replicas().stream().filter(replica -> replica.broker() == broker)
+            .flatMap(replica -> replica.log().stream()).filter(log -> log.folder().equals(folder)).map(ReplicaLog::records);
+        Stream<Offsets> left = partition.leftovers().stream()
+            .filter(leftover -> leftover.broker() == broker && leftover.folder().equals(folder))
+            .map(ClusterAtEnd.Leftover::records);
+        Stream.concat(served, left).forEach(records -> saved.merge(partition.name(), records.from(from), Offsets::plus));
+    }
+
+    Collection<Partition> partitions() {
+        return partitions.values();
+    }
+
+    Partition partition(String name) {
+        return partitions.get(name);
+    }
+
+    boolean isStarted(int node) {
+        return started.contains(node) && !blocked.contains(node);
+    }
+
+    boolean isBlocked(int node) {
+        return blocked.contains(node);
+    }
+
+    /** The batch that a quorum with one of the repaired controllers has. Their logs end in the highest epoch. */
+    RepairBatch batch() {
+        return installed.values().stream().findFirst().orElse(RepairBatch.NONE);
+    }
+
+    /** Whether the controllers can come to disagree: on what the batch is, or because a majority can go on without it. */
+    boolean canSplit() {
+        List<Integer> unrepaired = cluster.voters().stream().filter(id -> !blocked.contains(id) && !installed.containsKey(id))
+            .toList();
+        RepairBatch batch = batch();
+        boolean differ = installed.values().stream().anyMatch(other -> other != batch && !other.equals(batch));
+        return differ || !installed.isEmpty() && cluster.isMajority(unrepaired);
+    }
+
+    boolean hasQuorum(IntPredicate runs) {
+        return cluster.isMajority(cluster.voters().stream().filter(runs::test).toList());
+    }
+
+    SortedSet<Integer> leaders(Partition partition, RepairBatch batch, IntPredicate runs) {
+        return forecast.leaders(batch.applyTo(partition), runs);
+    }
+
+    /**
+     * What some order of events takes from a partition, and was not saved. A broker that stays down keeps its records for now.
+     * They count all the same if a new leader is elected without them, because it can never start again without losing them.
+     */
+    List<Loss> losses(Partition partition, RepairBatch batch, IntPredicate runs) {
+        List<Loss> losses = new ArrayList<>();
+        Offsets safe = saved.getOrDefault(partition.name(), Offsets.NONE);
+        for (ClusterAtEnd.Replica replica : partition.replicas()) {
+            boolean crashed = cluster.nodes().get(replica.broker()).process().mayHaveCrashed();
+            // The only replica of a partition has nothing to be compared with, and nowhere to fetch from.
+            if (crashed && replica.log().isEmpty() && partition.replicas().size() > 1 && runs.test(replica.broker())) {
+                losses.add(new Loss(Loss.Kind.UNVERIFIED, partition.name(), Leadership.NONE, replica.broker(), "", Offsets.NONE));
+            }
+        }
+        for (int leader : leaders(partition, batch, runs)) {
+            boolean isNew = leader != Leadership.NONE && !cluster.isLed(partition);
+            for (Loss loss : leader == Leadership.NONE ? Takeover.withoutLeader(partition) : Takeover.cost(partition, leader)) {
+                boolean doomed = isNew && (loss.kind() == Loss.Kind.TRUNCATED || loss.kind() == Loss.Kind.UNKNOWN);
+                Loss rest = loss.kind() == Loss.Kind.GAP ? loss : loss.without(safe);
+                if (!rest.isEmpty() && (doomed || runs.test(loss.broker()))) {
+                    losses.add(rest);
+                }
+            }
+        }
+        return losses;
+    }
+
+    /** The same for all partitions. Without a quorum, no broker loads its folders and nobody is elected. */
+    List<Loss> losses(IntPredicate runs) {
+        RepairBatch batch = batch();
+        return !hasQuorum(runs) ? List.of()
+            : partitions.values().stream().flatMap(partition -> losses(partition, batch, runs).stream()).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package kraftaudit.replay.crash;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How the nodes of a cluster can start without a loss, or why they cannot yet.
+ *
+ * @param controllers those that get the batch; empty if none is needed
+ * @param rescues     the {@link Step.Save}s and {@link Step.Cut}s
+ * @param waiting     the partitions that stay offline, because their complete replicas are on nodes that are held back
+ */
+public record Repair(RepairBatch batch, List<Integer> controllers, List<Step> rescues, List<String> waiting,
+    Optional<Hold> hold) {
+    /** A plain start is safe. */
+    public static final Repair NONE = new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), Optional.empty());
+
+    public Repair {
+        controllers = List.copyOf(controllers);
+        rescues = List.copyOf(rescues);
+        waiting = List.copyOf(waiting);
+    }
+
+    /** What stands in the way of a repair. */
+    public enum Obstacle {
+        /** The logs of these brokers were not examined, or not verified. */
+        LOGS_UNKNOWN,
+        /** These controllers run, so that their logs cannot get the batch. */
+        CONTROLLERS_RUN,
+        /** These nodes run without a quorum, so their copies may be out of date. */
+        NODES_WAIT,
+        /** Without these controllers, too few have a sound metadata log. */
+        NO_MAJORITY,
+        /** These nodes have seen more than the metadata knows. */
+        METADATA_BEHIND
+    }
+
+    /**
+     * @param nodes those that the obstacle is about
+     * @param held  those that must not start
+     */
+    public record Hold(Obstacle obstacle, List<Integer> nodes, List<Integer> held) {
+        public Hold {
+            nodes = nodes.stream().distinct().sorted().toList();
+            held = held.stream().distinct().sorted().toList();
+        }
+    }
+
+    static Repair of(Hold hold) {
+        return new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), Optional.of(hold));
+    }
+
+    /** The steps before the starts, in their order. */
+    public List<List<Step>> stages() {
+        return List.of(controllers.stream().<Step>map(Step.Block::new).toList(), rescues,
+            controllers.stream().<Step>map(id -> new Step.Install(id, batch)).toList());
+    }
+}

@@ -1,0 +1,177 @@
+package kraftaudit.replay.crash;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.crash.ClusterAtEnd.Node;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.ClusterAtEnd.Replica;
+import kraftaudit.replay.crash.Repair.Obstacle;
+
+/**
+ * Plans the repair: the controllers are told which replicas are complete, and Kafka's replication fills the others. Whatever
+ * the complete replicas lack is saved first.
+ */
+public final class RepairPlanner {
+    private static final IntPredicate ALL = any -> true;
+
+    private final ClusterAtEnd cluster;
+    private final Set<Integer> held;
+    private final Progress progress;
+    private final Stakes stakes;
+
+    private RepairPlanner(ClusterAtEnd cluster, List<Step> earlier, Set<Integer> held) {
+        this.cluster = cluster;
+        this.held = held;
+        progress = new Progress(cluster);
+        earlier.forEach(progress::apply);
+        stakes = Stakes.of(cluster, earlier);
+    }
+
+    /**
+     * @param earlier what the rest of the plan does to the folders
+     * @param held    the nodes that the plan does not start
+     */
+    public static Repair plan(ClusterAtEnd cluster, List<Step> earlier, Set<Integer> held) {
+        return new RepairPlanner(cluster, earlier, held).plan();
+    }
+
+    private Repair plan() {
+        boolean unsettled = cluster.isUnsettled();
+        if (stakes.isEmpty() && !unsettled) {
+            return Repair.NONE;
+        } else if (!stakes.unknown().isEmpty()) {
+            return hold(Obstacle.LOGS_UNKNOWN, stakes.unknown().stream().map(Loss::broker));
+        } else if (stakes.avoidable().isEmpty() && !unsettled) {
+            return rescue(RepairBatch.NONE, List.of());
+        }
+        List<Integer> waiting = cluster.nodes().values().stream().filter(node -> node.process() == ClusterAtEnd.Process.WAITING)
+            .map(Node::id).toList();
+        if (!waiting.isEmpty()) {
+            return hold(Obstacle.NODES_WAIT, waiting.stream());
+        }
+        List<Node> voters = cluster.voters().stream().map(cluster.nodes()::get).toList();
+        List<Integer> controllers = voters.stream().filter(RepairPlanner::canGetBatch).map(Node::id).toList();
+        if (voters.isEmpty() || !cluster.isMajority(controllers)) {
+            List<Integer> running = voters.stream().filter(node -> node.isRunning() && node.metadataLog() != MetadataLog.UNFIT)
+                .map(Node::id).toList();
+            boolean stoppingHelps = !running.isEmpty()
+                && cluster.isMajority(Stream.concat(controllers.stream(), running.stream()).toList());
+            return stoppingHelps ? hold(Obstacle.CONTROLLERS_RUN, voters.stream().filter(Node::isRunning).map(Node::id))
+                : hold(Obstacle.NO_MAJORITY, voters.stream().filter(node -> node.metadataLog() == MetadataLog.UNFIT)
+                    .map(Node::id));
+        }
+        List<Integer> ahead = Stream.concat(withLog(MetadataLog.AHEAD).map(Node::id),
+            progress.partitions().stream().flatMap(this::withLaterEpoch)).toList();
+        if (!ahead.isEmpty()) {
+            return hold(Obstacle.METADATA_BEHIND, ahead.stream());
+        }
+        return rescue(batch(stakes.avoidable().stream().map(Loss::partition).distinct().map(progress::partition).toList()),
+            controllers);
+    }
+
+    private Stream<Node> withLog(MetadataLog log) {
+        return cluster.nodes().values().stream().filter(node -> node.metadataLog() == log);
+    }
+
+    private static boolean canGetBatch(Node voter) {
+        boolean sound = voter.metadataLog() == MetadataLog.SOUND || voter.metadataLog() == MetadataLog.LACKS_DECISIONS;
+        return voter.metadataLog() == MetadataLog.REPLACED || sound && !voter.isRunning();
+    }
+
+    /** While the quorum works, brokers that have nothing at stake may start. Otherwise the controllers are needed as they are. */
+    private Repair hold(Obstacle obstacle, Stream<Integer> about) {
+        Set<Integer> involved = Stream.of(stakes.avoidable(), stakes.unavoidable(), stakes.unknown()).flatMap(List::stream)
+            .flatMap(loss -> progress.partition(loss.partition()).leadership().replicas().stream()).collect(Collectors.toSet());
+        boolean quorumGoesOn = obstacle != Obstacle.CONTROLLERS_RUN && cluster.isMajority(cluster.running());
+        return Repair.of(new Repair.Hold(obstacle, about.toList(),
+            cluster.down().stream().filter(id -> !quorumGoesOn || involved.contains(id)).toList()));
+    }
+
+    /** A follower whose last batch has a later epoch than its leader never comes back into sync. */
+    private Stream<Integer> withLaterEpoch(Partition partition) {
+        return partition.replicas().stream()
+            .filter(replica -> replica.log().filter(log -> log.lastEpoch() > partition.leaderEpoch()).isPresent())
+            .map(Replica::broker);
+    }
+
+    private RepairBatch batch(List<Partition> atStake) {
+        SortedMap<String, RepairBatch.Election> elections = new TreeMap<>();
+        SortedSet<String> topics = new TreeSet<>();
+        Stream.concat(atStake.stream(), progress.partitions().stream().filter(this::waitsInVain)).forEach(partition -> {
+            List<Integer> complete = complete(partition);
+            List<Integer> returning = complete.stream().filter(this::returns).toList();
+            elections.put(partition.name(), new RepairBatch.Election(returning.isEmpty() ? complete : returning, true));
+            topics.add(partition.topic());
+        });
+        return new RepairBatch(elections, topics);
+    }
+
+    /** Whether a partition can stay offline for a broker that does not return, although a complete replica does. */
+    private boolean waitsInVain(Partition partition) {
+        return !held.isEmpty() && !cluster.isLed(partition)
+            && partition.replicas().stream().allMatch(replica -> replica.log().isPresent())
+            && progress.leaders(partition, RepairBatch.NONE, this::returns).contains(Leadership.NONE)
+            && complete(partition).stream().anyMatch(this::returns);
+    }
+
+    /**
+     * The first one becomes the leader. Nothing replaces a leader that is already fenced, so one that the controller takes for
+     * running comes first. A broker without a folder comes last, because it cannot lead until it has reported its new directory.
+     */
+    private List<Integer> complete(Partition partition) {
+        ReplicaLog best = BestReplica.of(partition).orElseThrow().log().orElseThrow();
+        return BestReplica.complete(partition, best).stream()
+            .sorted(Comparator.comparing((Integer id) -> partition.replica(id).log().orElseThrow().folder().isEmpty())
+                .thenComparing(id -> !cluster.nodes().get(id).unfenced())).toList();
+    }
+
+    private boolean returns(int node) {
+        return !held.contains(node) || cluster.nodes().get(node).isRunning();
+    }
+
+    /** Saves what is lost even with the batch. Where several replicas hold the same records, one of them is enough. */
+    private Repair rescue(RepairBatch batch, List<Integer> controllers) {
+        List<Step> rescues = new ArrayList<>();
+        List<String> waiting = new ArrayList<>();
+        for (String name : progress.partitions().stream().map(Partition::name).toList()) {
+            List<Loss> losses = progress.losses(progress.partition(name), batch, ALL);
+            List<Integer> unknown = losses.stream().filter(Loss::isDoubt).map(Loss::broker).toList();
+            if (!unknown.isEmpty()) {
+                return hold(Obstacle.LOGS_UNKNOWN, unknown.stream());
+            }
+            for (Optional<Step> next = next(losses); next.isPresent();
+                next = next(progress.losses(progress.partition(name), batch, ALL))) {
+                rescues.add(next.get());
+                progress.apply(next.get());
+            }
+            if (batch.elections().containsKey(name) && !returns(batch.elections().get(name).leader())) {
+                waiting.add(name);
+            }
+        }
+        return new Repair(batch, controllers, rescues, waiting, Optional.empty());
+    }
+
+    /** A gap comes first, because cutting the log there also saves its end. Then comes the largest loss. */
+    private Optional<Step> next(List<Loss> losses) {
+        Optional<Step> cut = losses.stream().filter(loss -> loss.kind() == Loss.Kind.GAP).findFirst().map(gap -> {
+            ReplicaLog log = progress.partition(gap.partition()).replica(gap.broker()).log().orElseThrow();
+            long from = log.gaps().stretches().stream().mapToLong(Offsets.Stretch::from)
+                .filter(offset -> offset <= gap.records().first()).max().orElseThrow();
+            return new Step.Cut(gap.broker(), gap.partition(), gap.folder(), from);
+        });
+        return cut.or(() -> losses.stream().filter(loss -> !loss.isDoubt())
+            .max(Comparator.comparingLong(loss -> loss.records().count()))
+            .map(loss -> new Step.Save(loss.broker(), loss.partition(), loss.folder(), loss.records().first())));
+    }
+}

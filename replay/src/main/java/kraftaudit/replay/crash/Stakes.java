@@ -1,0 +1,49 @@
+package kraftaudit.replay.crash;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.ClusterAtEnd.Replica;
+
+/**
+ * What starting all nodes as they are can cost.
+ *
+ * @param avoidable   what the best replica has, and is lost if Kafka elects another one
+ * @param unavoidable what leaves its partition even under the best leader, and can only be saved
+ * @param unknown     the elections whose cost cannot be told
+ */
+public record Stakes(List<Loss> avoidable, List<Loss> unavoidable, List<Loss> unknown) {
+    public Stakes {
+        avoidable = List.copyOf(avoidable);
+        unavoidable = List.copyOf(unavoidable);
+        unknown = List.copyOf(unknown);
+    }
+
+    /** @param earlier what is done to the folders before the start */
+    public static Stakes of(ClusterAtEnd cluster, List<Step> earlier) {
+        Progress progress = new Progress(cluster);
+        earlier.forEach(progress::apply);
+        List<Loss> avoidable = new ArrayList<>();
+        List<Loss> unavoidable = new ArrayList<>();
+        List<Loss> unknown = new ArrayList<>();
+        for (Partition partition : progress.partitions()) {
+            List<Loss> losses = progress.losses(partition, RepairBatch.NONE, any -> true);
+            Optional<Replica> best = losses.isEmpty() || cluster.isLed(partition) ? Optional.empty() : BestReplica.of(partition);
+            Offsets kept = best.flatMap(Replica::log).map(ReplicaLog::records).orElse(Offsets.NONE);
+            List<Loss> needless = losses.stream()
+                .filter(loss -> loss.kind() != Loss.Kind.GAP && !loss.records().sharedWith(kept).isEmpty())
+                .filter(loss -> loss.leader() != Leadership.NONE && partition.replica(loss.leader()).log().isPresent()).toList();
+            avoidable.addAll(needless);
+            List<Loss> rest = needless.isEmpty() ? losses : Takeover.cost(partition, best.orElseThrow().broker());
+            rest.stream().filter(loss -> !loss.isDoubt()).forEach(unavoidable::add);
+            losses.stream().filter(Loss::isDoubt).forEach(unknown::add);
+            rest.stream().filter(loss -> loss.isDoubt() && !losses.contains(loss)).forEach(unknown::add);
+        }
+        return new Stakes(avoidable, unavoidable, unknown);
+    }
+
+    public boolean isEmpty() {
+        return avoidable.isEmpty() && unavoidable.isEmpty() && unknown.isEmpty();
+    }
+}

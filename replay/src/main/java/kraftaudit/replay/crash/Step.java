@@ -1,0 +1,29 @@
+package kraftaudit.replay.crash;
+
+/** What one step of a plan does to one node. */
+public sealed interface Step {
+    int node();
+
+    /** Keeps a stopped controller from starting until it gets the batch. */
+    record Block(int node) implements Step {
+    }
+
+    /** Copies the records of a folder, from an offset on, to a place outside the log directories. */
+    record Save(int node, String partition, String folder, long from) implements Step {
+    }
+
+    /** Saves the end of a replica and takes it out of the log, so that the broker fetches it again. */
+    record Cut(int node, String partition, String folder, long from) implements Step {
+    }
+
+    /** Makes a broker load another folder for a partition, as renaming a stray one does. */
+    record Serve(int node, String partition, ReplicaLog log) implements Step {
+    }
+
+    /** Appends the batch to the metadata log of a stopped controller, and lets it start again. */
+    record Install(int node, RepairBatch batch) implements Step {
+    }
+
+    record Start(int node) implements Step {
+    }
+}

@@ -1,0 +1,88 @@
+package kraftaudit.simulation.restart;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.crash.ClusterAtEnd.Node;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+import kraftaudit.replay.crash.ClusterAtEnd.Replica;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.crash.Step;
+
+/** A known way to get the repair wrong, put back on purpose. The simulation has to notice each. */
+enum Canary {
+    NONE,
+    UNCLEAN_ELECTION_STAYS_ON,
+    ELIGIBLE_REPLICAS_STAY,
+    ONLY_A_MINORITY_GETS_THE_BATCH,
+    CONTROLLERS_ARE_NOT_BLOCKED,
+    CONTROLLERS_GET_DIFFERENT_BATCHES,
+    NOTHING_IS_SAVED,
+    GAPS_STAY,
+    ISR_HAS_A_BROKER_THAT_NEVER_RETURNS,
+    UNEXAMINED_REPLICA_IS_LEFT_OUT,
+    CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED,
+    UNCOMMITTED_CHANGES_ARE_TRUSTED,
+    LEADER_EPOCHS_ARE_NOT_COMPARED;
+
+    Set<Integer> held(Set<Integer> held) {
+        return this == ISR_HAS_A_BROKER_THAT_NEVER_RETURNS ? Set.of() : held;
+    }
+
+    /** What the planner is told. */
+    ClusterAtEnd seen(ClusterAtEnd copies) {
+        SortedMap<Integer, Node> nodes = new TreeMap<>(copies.nodes());
+        nodes.replaceAll((id, node) -> overlooks(node.metadataLog())
+            ? new Node(id, node.process(), node.unfenced(), MetadataLog.SOUND) : node);
+        return new ClusterAtEnd(nodes, copies.voters(), copies.partitions().stream().map(partition -> new Partition(
+            partition.name(), partition.topic(), partition.leadership(),
+            this == LEADER_EPOCHS_ARE_NOT_COMPARED ? Integer.MAX_VALUE : partition.leaderEpoch(),
+            partition.replicas().stream().map(this::seen).toList(), partition.leftovers())).toList());
+    }
+
+    private boolean overlooks(MetadataLog log) {
+        return this == CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED && log == MetadataLog.AHEAD
+            || this == UNCOMMITTED_CHANGES_ARE_TRUSTED && log == MetadataLog.LACKS_DECISIONS;
+    }
+
+    private Replica seen(Replica replica) {
+        boolean leftOut = this == UNEXAMINED_REPLICA_IS_LEFT_OUT && replica.log().isEmpty() && !replica.intact();
+        return leftOut ? new Replica(replica.broker(), Optional.of(ReplicaLog.EMPTY), false, false) : replica;
+    }
+
+    /** What the operator is told. */
+    List<List<Step>> stages(Repair repair) {
+        return repair.stages().stream().map(stage -> stage.stream().filter(step -> keeps(step, repair))
+            .map(step -> step instanceof Step.Install install ? altered(install, repair) : step).toList()).toList();
+    }
+
+    private boolean keeps(Step step, Repair repair) {
+        boolean onController = step instanceof Step.Block || step instanceof Step.Install;
+        return switch (this) {
+            case ONLY_A_MINORITY_GETS_THE_BATCH -> !onController || step.node() == repair.controllers().get(0);
+            case CONTROLLERS_ARE_NOT_BLOCKED -> !(step instanceof Step.Block);
+            case NOTHING_IS_SAVED -> !(step instanceof Step.Save);
+            case GAPS_STAY -> !(step instanceof Step.Cut);
+            default -> true;
+        };
+    }
+
+    private Step altered(Step.Install install, Repair repair) {
+        SortedMap<String, RepairBatch.Election> elections = new TreeMap<>(install.batch().elections());
+        if (this == ELIGIBLE_REPLICAS_STAY) {
+            elections.replaceAll((name, election) -> new RepairBatch.Election(election.isr(), false));
+        } else if (this == CONTROLLERS_GET_DIFFERENT_BATCHES && install.node() != repair.controllers().get(0)
+            && !elections.isEmpty()) {
+            elections.remove(elections.firstKey());
+        }
+        return new Step.Install(install.node(), new RepairBatch(elections,
+            this == UNCLEAN_ELECTION_STAYS_ON ? new TreeSet<>() : install.batch().topics()));
+    }
+}

@@ -1,0 +1,99 @@
+package kraftaudit.simulation.restart;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
+import kraftaudit.replay.crash.ClusterAtEnd.Process;
+import kraftaudit.replay.crash.Leadership;
+import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.simulation.restart.Cluster.Topic;
+
+/** What an audit of the nodes' copies would see. It is not told which messages were acknowledged. */
+final class Copies {
+    static final String SERVED = "served";
+    static final String DELETED = "deleted";
+
+    private final History history;
+    private final Cluster cluster;
+    private final boolean recovering;
+
+    private Copies(History history, boolean recovering) {
+        this.history = history;
+        cluster = history.cluster;
+        this.recovering = recovering;
+    }
+
+    /** @param recovering whether the controllers get a new log, in which no replica can be trusted to be in sync */
+    static ClusterAtEnd of(History history, boolean recovering) {
+        Copies copies = new Copies(history, recovering);
+        SortedMap<Integer, ClusterAtEnd.Node> nodes = new TreeMap<>();
+        history.cluster.nodes().forEach(id -> nodes.put(id,
+            new ClusterAtEnd.Node(id, copies.process(id), history.cluster.unfenced.contains(id), copies.metadataLog(id))));
+        return new ClusterAtEnd(nodes, history.cluster.voters, history.cluster.topics.stream().map(copies::partition).toList());
+    }
+
+    private Process process(int node) {
+        if (cluster.running.contains(node)) {
+            return Process.RUNNING;
+        } else if (history.waiting.contains(node) && !recovering) {
+            return Process.WAITING;
+        }
+        return cluster.stoppedCleanly.contains(node) ? Process.STOPPED_CLEANLY : Process.CRASHED;
+    }
+
+    private MetadataLog metadataLog(int node) {
+        if (recovering) {
+            return MetadataLog.REPLACED;
+        } else if (history.ahead.contains(node)) {
+            return MetadataLog.AHEAD;
+        }
+        if (history.unseen.contains(node) || history.unfitVoters.contains(node)) {
+            return MetadataLog.UNFIT;
+        }
+        boolean lacks = !history.committed.isEmpty() && cluster.voters.indexOf(node) > 0;
+        return lacks ? MetadataLog.LACKS_DECISIONS : MetadataLog.SOUND;
+    }
+
+    private ClusterAtEnd.Partition partition(Topic topic) {
+        Assignment known = topic.assignment;
+        Leadership leadership = new Leadership(known.replicas, Set.copyOf(known.isr), Set.copyOf(known.elr),
+            known.lastKnownElr.stream().findFirst().orElse(-1), known.leader,
+            new Leadership.Rules(known.hasElr, known.minIsr, known.allowsUnclean));
+        List<ClusterAtEnd.Leftover> leftovers = new ArrayList<>();
+        topic.disks.forEach((broker, disk) -> {
+            Offsets behind = offsets(disk.behindHole.values());
+            leftovers.add(new ClusterAtEnd.Leftover(broker, SERVED, behind,
+                disk.missedUncleanLeader ? behind : behind.below(disk.checkpoint)));
+        });
+        topic.deleted.forEach((broker, disk) -> leftovers.add(new ClusterAtEnd.Leftover(broker, DELETED,
+            offsets(disk.log.values()),
+            disk.missedUncleanLeader ? offsets(disk.log.values()) : Offsets.NONE)));
+        leftovers.removeIf(leftover -> leftover.records().isEmpty() || history.unseen.contains(leftover.broker()));
+        return new ClusterAtEnd.Partition(topic.name, topic.name, leadership, recovering ? Integer.MAX_VALUE : known.leaderEpoch,
+            known.replicas.stream().map(broker -> replica(topic, broker)).toList(), leftovers);
+    }
+
+    private ClusterAtEnd.Replica replica(Topic topic, int broker) {
+        Disk disk = topic.disks.get(broker);
+        boolean stoppedWhole = cluster.stoppedCleanly.contains(broker) && disk.exists;
+        boolean intact = !recovering && (cluster.serves(broker) || stoppedWhole);
+        ReplicaLog log = new ReplicaLog(disk.exists ? SERVED : "", disk.start, disk.end,
+            disk.log.isEmpty() ? disk.notedEpoch : disk.lastEpoch(), offsets(disk.log.values()), disk.checkpoint);
+        boolean moving = cluster.serves(broker) && broker != topic.assignment.leader
+            && (cluster.isLed(topic) || topic.assignment.isr.contains(broker));
+        return new ClusterAtEnd.Replica(broker, history.unseen.contains(broker) || moving ? Optional.empty() : Optional.of(log),
+            intact, disk.missedUncleanLeader && !history.unseen.contains(broker));
+    }
+
+    private static Offsets offsets(Collection<Disk.Message> messages) {
+        return new Offsets(messages.stream()
+            .map(message -> new Offsets.Stretch(message.epoch(), message.offset(), message.offset() + 1)).toList());
+    }
+}

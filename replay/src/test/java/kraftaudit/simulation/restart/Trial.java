@@ -1,0 +1,126 @@
+package kraftaudit.simulation.restart;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Gate;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.RepairPlanner;
+import kraftaudit.replay.crash.Step;
+import kraftaudit.simulation.restart.Cluster.Topic;
+
+/** One history from the disaster to the verdict, with an operator who does what the plan and its holds say. */
+final class Trial {
+    private static final int MOST_PLANS = 6;
+
+    private final History history;
+    private final Cluster cluster;
+    private final Canary canary;
+    private boolean recovering;
+
+    /** How a history ended. */
+    enum Ending { PLAIN_START, ONLY_SAVED, REPAIRED, RECOVERED, INTERRUPTED, HELD_FOR_COPIES }
+
+    /**
+     * @param fault   what the judge found
+     * @param refused whether the gate objected to the plan. A canary's plan is followed all the same
+     */
+    record Result(Ending ending, Optional<String> fault, boolean refused) {
+    }
+
+    Trial(long seed, Canary canary) {
+        history = new History(seed);
+        cluster = history.cluster;
+        this.canary = canary;
+    }
+
+    Result run() {
+        for (int attempt = 0; attempt < MOST_PLANS; attempt++) {
+            ClusterAtEnd copies = Copies.of(history, recovering);
+            Repair repair = RepairPlanner.plan(canary.seen(copies), List.of(), canary.held(history.held));
+            if (repair.hold().isEmpty()) {
+                return follow(copies, repair);
+            } else if (!lift(repair.hold().get())) {
+                return new Result(Ending.HELD_FOR_COPIES, Optional.empty(), false);
+            }
+        }
+        return new Result(Ending.HELD_FOR_COPIES, Optional.of("the holds do not end"), false);
+    }
+
+    /** False if a node cannot be copied. */
+    private boolean lift(Repair.Hold hold) {
+        if (hold.obstacle() == Repair.Obstacle.NODES_WAIT) {
+            return history.waiting.removeAll(hold.nodes());
+        } else if (hold.nodes().stream().anyMatch(history.unseen::contains)) {
+            return cluster.random.nextBoolean() && history.unseen.removeAll(hold.nodes());
+        }
+        boolean onlyControllers = hold.obstacle() == Repair.Obstacle.CONTROLLERS_RUN;
+        recovering |= !onlyControllers && hold.obstacle() != Repair.Obstacle.LOGS_UNKNOWN;
+        for (int node : onlyControllers ? hold.nodes() : List.copyOf(cluster.running)) {
+            boolean controlled = cluster.isMajority(cluster.running) && cluster.brokers.contains(node);
+            cluster.stopCleanly(node);
+            if (controlled) {
+                cluster.fence(node);
+            }
+        }
+        return true;
+    }
+
+    private Result follow(ClusterAtEnd copies, Repair repair) {
+        List<List<Step>> stages = new ArrayList<>(canary.stages(repair));
+        List<Step> steps = stages.stream().flatMap(stage -> cluster.shuffled(stage).stream()).toList();
+        stages.add(copies.down().stream().filter(id -> !history.held.contains(id)).<Step>map(Step.Start::new).toList());
+        boolean refused = Gate.check(copies, stages).isPresent();
+        Judge judge = new Judge(cluster, history.unseen);
+        boolean interrupted = !steps.isEmpty() && cluster.random.nextInt(4) == 0;
+        if (interrupted) {
+            judge.noteWorstCase(topic -> topic.assignment, cluster.unfenced);
+            judge.noteWorstCase(topic -> history.committed.getOrDefault(topic, topic.assignment),
+                history.committed.isEmpty() ? cluster.unfenced : history.committedUnfenced);
+        }
+        if (recovering) {
+            recover();
+        }
+        Restarting restart = new Restarting(history);
+        steps.subList(0, interrupted ? cluster.random.nextInt(steps.size()) : steps.size()).forEach(restart::carryOut);
+        Optional<String> fault = restart.startAll().or(() -> judge.lost(restart.saved))
+            .or(() -> interrupted ? Optional.empty() : notServed(repair));
+        return new Result(interrupted ? Ending.INTERRUPTED : ending(repair), fault, refused);
+    }
+
+    /** A recovery raises the leader epochs, and moves every node's own metadata log aside. */
+    private void recover() {
+        history.ahead.clear();
+        history.committed.clear();
+        cluster.topics.forEach(topic -> topic.disks.values()
+            .forEach(disk -> topic.assignment.leaderEpoch = Math.max(topic.assignment.leaderEpoch, disk.lastEpoch() + 1)));
+    }
+
+    private Ending ending(Repair repair) {
+        if (recovering) {
+            return Ending.RECOVERED;
+        } else if (!repair.controllers().isEmpty()) {
+            return Ending.REPAIRED;
+        }
+        return repair.rescues().isEmpty() ? Ending.PLAIN_START : Ending.ONLY_SAVED;
+    }
+
+    /** A partition may wait for a broker that does not return. After a repair, only if no returning replica is complete. */
+    private Optional<String> notServed(Repair repair) {
+        for (Topic topic : cluster.topics) {
+            List<Integer> back = topic.disks.keySet().stream().filter(cluster::serves).toList();
+            boolean inSync = cluster.isLed(topic) && topic.assignment.isr.containsAll(back);
+            boolean allSeen = Collections.disjoint(history.unseen, topic.disks.keySet());
+            boolean completeIsBack = back.stream().map(topic.disks::get).anyMatch(own -> topic.disks.values().stream()
+                .allMatch(other -> other.end <= own.end && own.log.values().containsAll(other.log.values())));
+            boolean mayWait = back.size() < topic.disks.size() && !cluster.isLed(topic)
+                && (repair.controllers().isEmpty() || !completeIsBack || !allSeen);
+            if (!inSync && !mayWait) {
+                return Optional.of(topic.name + " is offline, or a replica does not come back into sync");
+            }
+        }
+        return Optional.empty();
+    }
+}
