@@ -51,6 +51,7 @@
     <jackson.version>2.19.2</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <commonmark.version>0.24.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
@@ -124,6 +125,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>

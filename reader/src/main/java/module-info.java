@@ -3,6 +3,7 @@
 module kraftaudit.reader {
     requires transitive com.fasterxml.jackson.databind;
     requires org.apache.commons.csv;
+    requires org.yaml.snakeyaml;
 
     exports kraftaudit.reader;
     exports kraftaudit.reader.batch;

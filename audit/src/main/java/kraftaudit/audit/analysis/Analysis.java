@@ -26,6 +26,7 @@ import kraftaudit.reader.record.Schemas;
 import kraftaudit.reader.settings.SettingsUse;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.access.AclHistory;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Journal;
@@ -110,6 +111,14 @@ public final class Analysis {
             new Analysis(cluster, schemas, profiles.apply(cluster), progress, nodes, Optional.empty(), all,
                 logged.apply(cluster), textLogs.apply(cluster))));
         return List.copyOf(all);
+    }
+
+    /** That of a cluster of which there is nothing but the settings of its nodes. */
+    public static Analysis ofSettings(List<FileReading<ServerSettings>> settings, Schemas schemas, Profile profile) {
+        CaptureHistory empty = new CaptureHistory(List.of(), List.of(), List.of(), List.of(), false, List.of(),
+            ReplayOptions.NONE);
+        return new Analysis(empty, schemas, profile, percent -> { }, CapturedNodes.ofSettings(empty, settings), Optional.empty(),
+            List.of(), Map.of(), TextLogs.NONE);
     }
 
     /** A new analysis that also asks what stands in the way of a release. */

@@ -11,6 +11,8 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
@@ -41,13 +43,25 @@ final class Doubts {
             .about(List.of(leader.id()))));
         if (recovery.provenEnd() == 0) {
             doubts.add(Assessment.of(Urgency.UNCERTAIN, history.clusterIds(), history.main().isEmpty()
-                ? "No copy holds a record of the metadata log." : "Nothing in these copies is proven committed."));
+                ? withoutRecords(report.analysis()) : "Nothing in these copies is proven committed."));
         }
         if (recovery.lastProven().flatMap(VoterSpan::voters).isPresent() && !recovery.majorityHere()
             && !recovery.missing().isEmpty()) {
             doubts.add(missingVoters(report.analysis(), recovery));
         }
         return doubts;
+    }
+
+    private static String withoutRecords(Analysis analysis) {
+        NextStart start = NextStart.of(analysis);
+        boolean allStart = !start.nodes().isEmpty() && start.nodes().stream().allMatch(node ->
+            node.result() == NextStart.Result.STARTS && !node.unexamined().contains(NextStart.Unexamined.SETTINGS));
+        if (!allStart || start.problems().stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
+            return "No copy holds a record of the metadata log.";
+        }
+        return "Nothing that was examined keeps "
+            + Names.nodes("node", start.nodes().stream().map(NextStart.NodeStart::id).toList())
+            + " from starting. No copy holds a record of the metadata log, so the cluster is new or was formatted again.";
     }
 
     private static Assessment missingVoters(Analysis analysis, Recovery recovery) {

@@ -2,17 +2,21 @@ package kraftaudit.audit.cli;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.English;
+import kraftaudit.audit.diagnosis.UnusedSettings;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogsText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
-import kraftaudit.audit.settings.Acceptance;
 import kraftaudit.audit.settings.Doubt;
-import kraftaudit.audit.settings.Refusal;
 import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.start.SettingsAlone;
 import kraftaudit.audit.upgrades.Release;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -37,11 +41,24 @@ final class WithoutDirectories {
                 details);
         }
         List<FileReading<ServerSettings>> settings = NodeCopies.settingsAmong(files);
-        settings.forEach(file -> settings(page, file, upgrade.filter(Releases.any().possible()::contains)));
+        SettingsAlone alone = SettingsAlone.of(settings, upgrade.filter(Releases.any().possible()::contains), capture.schemas(),
+            capture.profile());
+        List<CapturedFile> lookalikes = UnusedSettings.lookalikes(files, settings);
+        if (!alone.nodes().isEmpty()) {
+            answer(hasLogs ? page.blank() : page, alone, !lookalikes.isEmpty() || alone.nodes().size() < settings.size());
+        }
+        for (FileReading<ServerSettings> file : settings) {
+            String verb = file.value().isEmpty() ? " could not be read: " : " has ";
+            file.oddities().forEach(oddity -> page.line(0, 2, file.file().name() + verb + oddity.found() + "."));
+        }
+        lookalikes.forEach(file -> page.line(0, 2, file.name() + " looks like settings, but is not named like them and was "
+            + "not used. Give it as a PATH."));
         files.stream().filter(file -> file.kind() == FileKind.SYMBOLIC_LINK && FileNames.isSettings(file.ownName()))
             .forEach(link -> page.line(0, 2, link.name() + " is a symbolic link, which is not followed."));
-        if (settings.isEmpty() && hasLogs) {
+        if (alone.nodes().isEmpty() && hasLogs) {
             page.line(0, 2, "Only text logs were found, so nothing else was audited. Add the nodes' log directories.");
+        } else if (alone.nodes().isEmpty() && (!settings.isEmpty() || !lookalikes.isEmpty())) {
+            page.line(0, 2, "Nothing was audited.");
         } else if (settings.isEmpty()) {
             page.line(0, 2, "Nothing was audited, because no log directory, text log or setting of Kafka was found.");
         } else if (settings.stream().allMatch(WithoutDirectories::isCollected)) {
@@ -49,9 +66,9 @@ final class WithoutDirectories {
                 + "directories of log.dirs, Kafka does not start: mount the disk or, for a new node, run kafka-storage.sh format "
                 + "with the cluster's id.");
         } else {
-            page.line(0, 2, "No formatted log directory was found, so nothing else was audited. Add the nodes' log directories. "
-                + "If one has no meta.properties on the node either, Kafka does not start: mount its disk or, for a new node, "
-                + "run kafka-storage.sh format with the cluster's id.");
+            page.line(0, 2, "No formatted log directory was found, so nothing else was audited, and neither were ports, host "
+                + "names and certificates. A new node also needs kafka-storage.sh format with the cluster's id, unless its image "
+                + "runs that.");
         }
         return page.toString();
     }
@@ -60,25 +77,41 @@ final class WithoutDirectories {
         return file.value().filter(settings -> settings.form() == ServerSettings.Form.COLLECTED).isPresent();
     }
 
-    private static void settings(Page page, FileReading<ServerSettings> file, Optional<Release> release) {
-        List<Release> releases = release.map(List::of).orElse(Releases.any().possible());
-        String kafka = release.map(known -> "Kafka " + known).orElse("Kafka");
-        String own = file.file().name();
-        String verb = file.notRead() ? " could not be read: " : " has ";
-        file.oddities().forEach(oddity -> page.line(0, 2, own + verb + oddity.found() + "."));
-        Optional<String> variables = file.value().flatMap(settings -> settings.overriddenIn().values().stream().findFirst());
-        String name = own + variables.map(other -> " and " + other).orElse("");
-        file.value().map(settings -> Acceptance.of(settings, releases)).ifPresent(acceptance -> {
-            if (!acceptance.refusals().isEmpty()) {
-                page.line(0, 2, kafka + " does not start with " + name + ":");
-                acceptance.refusals().stream().map(Refusal::what).forEach(what -> page.line(2, 4, what));
-            } else {
-                List<String> doubts = acceptance.doubts().stream().map(Doubt::words).toList();
-                page.line(0, 2, "No value in " + name + " is one that " + (release.isEmpty() ? "every release of " : "")
-                    + kafka + " refuses."
-                    + (doubts.isEmpty() ? "" : " Not examined: " + English.and(doubts) + "."));
-            }
+    private static void answer(Page page, SettingsAlone alone, boolean hasUnused) {
+        SettingsAlone.Answer answer = alone.answer();
+        page.line(0, 0, switch (hasUnused && answer == SettingsAlone.Answer.NO_OBSTACLE ? SettingsAlone.Answer.UNKNOWN : answer) {
+            case REFUSED -> "Kafka will not start with these settings.";
+            case IMPAIRED -> "Each node accepts its settings, but the cluster will not work as it should.";
+            case UNKNOWN -> "Nothing that could be examined of these settings keeps Kafka from starting.";
+            case NO_OBSTACLE -> "Nothing in these settings keeps Kafka from starting.";
+        }).blank();
+        alone.nodes().stream().filter(node -> !node.acceptance().refusals().isEmpty()).forEach(node -> {
+            page.line(0, 2, kafka(node) + " does not start with " + name(node) + ":");
+            node.acceptance().refusals().forEach(refusal -> page.line(2, 4, refusal.what()));
         });
+        alone.together().stream().map(WithoutDirectories::sentences).distinct().forEach(words -> page.line(0, 2, words));
+        alone.nodes().stream().filter(node -> node.acceptance().refusals().isEmpty()).forEach(node -> {
+            List<String> doubts = node.acceptance().doubts().stream().map(Doubt::words).distinct().toList();
+            page.line(0, 2, "No value in " + name(node) + " is one that " + (node.release().isEmpty() ? "every release of " : "")
+                + kafka(node) + " refuses." + (doubts.isEmpty() ? "" : " Not examined: " + English.and(doubts) + "."));
+        });
+        if (!alone.absent().isEmpty()) {
+            page.line(0, 2, "The voters include " + Names.nodes("node", alone.absent()) + ", whose settings are not here.");
+        }
         page.blank();
+    }
+
+    private static String sentences(Problem problem) {
+        return IncidentWords.sentence(problem.what())
+            + problem.fix().stream().map(step -> " " + step.words()).collect(Collectors.joining());
+    }
+
+    private static String kafka(SettingsAlone.Node node) {
+        return node.release().map(known -> "Kafka " + known).orElse("Kafka");
+    }
+
+    private static String name(SettingsAlone.Node node) {
+        return UnusedSettings.name(node.file()) + node.file().value().stream()
+            .flatMap(settings -> settings.overriddenIn().values().stream()).findFirst().map(other -> " and " + other).orElse("");
     }
 }

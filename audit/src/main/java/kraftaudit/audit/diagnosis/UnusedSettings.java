@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.capture.CapturedFile;
@@ -19,15 +22,19 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.NodeCopies;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.SettingsUse;
 
 /** The settings files that were seen and not used. It starts from all files, so that none can be left out silently. */
-final class UnusedSettings {
+public final class UnusedSettings {
     private static final int MOST_NAMES = 6;
 
     private final List<CapturedFile> seen;
     private final SettingsUse use;
     private final List<String> notOwn;
+    private final List<FileReading<ServerSettings>> readings;
+    /** The settings that were examined, in any cluster. */
+    private final List<ServerSettings> inUse;
     /** What the used files say, each on its own. A further file that says the same adds nothing. */
     private final Set<Map<String, String>> examined;
 
@@ -39,6 +46,8 @@ final class UnusedSettings {
         NO_OWNER("for which it is not clear which node uses it", "for which it is not clear which nodes use them"),
         DIFFERS("which differs from another settings file of its node", "which differ from other settings files of their nodes"),
         UNREADABLE("which could not be read", "which could not be read"),
+        LOOKALIKE("which looks like settings, but is not named like them (give it as a PATH)",
+            "which look like settings, but are not named like them (give them as PATHs)"),
         EMPTY("in which no setting of a node was found", "in which no setting of a node was found"),
         LINK("which is a symbolic link and is not followed (give the file as a PATH)",
             "which are symbolic links and are not followed (give the files as PATHs)");
@@ -56,8 +65,37 @@ final class UnusedSettings {
         use = analysis.settingsUse();
         notOwn = analysis.settingsOfOthers();
         seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
-        examined = seen.stream().filter(file -> use.used().contains(file.name())).map(IdentityFiles::settings)
-            .flatMap(file -> file.value().stream()).map(ServerSettings::values).collect(Collectors.toSet());
+        readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList());
+        inUse = Stream.concat(Stream.of(analysis), analysis.neighbours().stream())
+            .flatMap(cluster -> cluster.settings().values().stream()).toList();
+        examined = readings.stream().filter(this::isUsed).flatMap(file -> file.value().stream()).map(ServerSettings::values)
+            .collect(Collectors.toSet());
+    }
+
+    /** The name of its file, and that of its service or workload if it has one. */
+    public static String name(FileReading<ServerSettings> reading) {
+        return reading.file().name() + reading.value().flatMap(ServerSettings::launch).map(Launch::name)
+            .filter(name -> !name.isEmpty()).map(name -> " (" + name + ")").orElse("");
+    }
+
+    /** The files that only look like settings, without those that say nothing but what the readings say. */
+    public static List<CapturedFile> lookalikes(List<CapturedFile> files, List<FileReading<ServerSettings>> readings) {
+        return files.stream().filter(CapturedFile::onlyLooksLikeSettings).filter(file -> IdentityFiles.settings(file).value()
+            .filter(own -> readings.stream().flatMap(other -> other.value().stream()).anyMatch(other -> agree(own, other)))
+            .isEmpty()).toList();
+    }
+
+    /** A file as a node got it agrees with the template that it was made from. */
+    private static boolean agree(ServerSettings filled, ServerSettings template) {
+        return filled.values().keySet().equals(template.values().keySet()) && filled.values().keySet().stream()
+            .allMatch(key -> template.value(key).map(filled.values().get(key)::equals).orElse(true));
+    }
+
+    /** Of a file with several nodes, some can be used and others not. */
+    private boolean isUsed(FileReading<ServerSettings> reading) {
+        boolean isAlone = readings.stream().filter(other -> other.file().equals(reading.file())).count() == 1;
+        return use.used().contains(reading.file().name()) && (isAlone || reading.value().map(inUse::contains).orElse(true));
     }
 
     /** A noun phrase for each reason, with the names of the files. */
@@ -77,12 +115,25 @@ final class UnusedSettings {
 
     private List<String> words() {
         Map<Reason, List<String>> names = new EnumMap<>(Reason.class);
+        BiConsumer<Reason, String> add = (reason, name) -> names.computeIfAbsent(reason, any -> new ArrayList<>()).add(name);
+        List<String> phrases = new ArrayList<>();
         for (CapturedFile file : seen) {
-            if (!use.used().contains(file.name())) {
-                reason(file).ifPresent(reason -> names.computeIfAbsent(reason, any -> new ArrayList<>()).add(file.name()));
+            if (file.kind() == FileKind.UNREADABLE) {
+                add.accept(Reason.UNREADABLE, file.name());
+            } else if (file.kind() == FileKind.SYMBOLIC_LINK && !use.used().contains(file.name()) && !leadsToSeenFile(file)) {
+                add.accept(Reason.LINK, file.name());
             }
         }
-        List<String> phrases = new ArrayList<>();
+        lookalikes(seen, readings).forEach(file -> add.accept(Reason.LOOKALIKE, file.name()));
+        for (FileReading<ServerSettings> reading : readings.stream().filter(Predicate.not(this::isUsed)).toList()) {
+            if (reading.value().isPresent()) {
+                reason(reading).ifPresent(reason -> add.accept(reason, name(reading)));
+            } else if (phrases.size() < MOST_NAMES) {
+                phrases.add(name(reading) + ", which could not be read (" + reading.oddities().get(0).found() + ")");
+            } else {
+                add.accept(Reason.UNREADABLE, name(reading));
+            }
+        }
         names.forEach((reason, all) -> phrases.add(some(all) + ", " + (all.size() == 1 ? reason.ofOne : reason.ofSeveral)));
         return phrases;
     }
@@ -95,19 +146,10 @@ final class UnusedSettings {
     }
 
     /** Empty if nothing is lost with the file. */
-    private Optional<Reason> reason(CapturedFile file) {
+    private Optional<Reason> reason(FileReading<ServerSettings> reading) {
+        CapturedFile file = reading.file();
         if (notOwn.contains(file.name())) {
             return Optional.of(Reason.NOT_OWN);
-        }
-        if (file.kind() == FileKind.SYMBOLIC_LINK) {
-            return leadsToSeenFile(file) ? Optional.empty() : Optional.of(Reason.LINK);
-        }
-        if (file.kind() == FileKind.UNREADABLE) {
-            return Optional.of(Reason.UNREADABLE);
-        }
-        FileReading<ServerSettings> reading = IdentityFiles.settings(file);
-        if (reading.value().isEmpty()) {
-            return Optional.of(Reason.UNREADABLE);
         }
         if (!NodeCopies.isAboutKafka(reading)) {
             return file.name().endsWith(".properties") ? Optional.of(Reason.EMPTY) : Optional.empty();

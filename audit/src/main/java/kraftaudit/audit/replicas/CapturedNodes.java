@@ -48,6 +48,13 @@ public final class CapturedNodes {
         this.others = List.copyOf(others);
     }
 
+    /** Nodes of which there is nothing but their settings. */
+    public static CapturedNodes ofSettings(CaptureHistory empty, List<FileReading<ServerSettings>> settings) {
+        CapturedNodes nodes = new CapturedNodes(List.of(empty), List.of());
+        nodes.found = new NodeCopies(List.of(), settings);
+        return nodes;
+    }
+
     /**
      * Returns the clusters without those that are only further disks of a node in another cluster. Such a disk has another
      * cluster id than the node's metadata log, or one of the two has none.
@@ -151,7 +158,8 @@ public final class CapturedNodes {
     /** The name of a settings file, and the names of the env files that override it. */
     private static List<String> names(FileReading<ServerSettings> file) {
         Stream<String> ofVariables = file.value().stream().flatMap(settings -> settings.overriddenIn().values().stream());
-        return Stream.concat(Stream.of(file.file().name()), ofVariables).distinct().toList();
+        Stream<String> referenced = file.value().flatMap(ServerSettings::launch).stream().flatMap(how -> how.files().stream());
+        return Stream.of(Stream.of(file.file().name()), ofVariables, referenced).flatMap(names -> names).distinct().toList();
     }
 
     private static Stream<DirectoryScan> scans(CaptureHistory cluster) {

@@ -8,6 +8,7 @@ import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Launch;
 
 /**
  * Whether Kafka starts with the settings of a node. Only if both lists are empty is that known.
@@ -56,9 +57,9 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
 
     private static Acceptance of(Values values) {
         List<Stop> stops = new ArrayList<>(run(values, ValueChecks.of(values)));
+        values.settings().launch().ifPresent(launch -> launch.obstacles().forEach(obstacle -> stops.add(of(obstacle))));
         if (values.settings().list("process.roles").isEmpty()) {
-            // It is an excerpt, the roles come from elsewhere, or the node uses ZooKeeper.
-            stops.add(Values.doubt(Doubt.Kind.LEFT_OUT, ""));
+            stops.add(withoutRoles(values.settings()));
         } else {
             stops.addAll(run(values, RoleChecks.ALL));
             List<Stop> ofListeners = run(values, ListenerChecks.ALL);
@@ -69,6 +70,28 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
         }
         return new Acceptance(stops.stream().flatMap(stop -> stop.refusal.stream()).toList(),
             stops.stream().flatMap(stop -> stop.doubt.stream()).toList());
+    }
+
+    private static Stop of(Launch.Obstacle obstacle) {
+        String variable = obstacle.variable();
+        if (!obstacle.certain()) {
+            return Values.doubt(Doubt.Kind.SCRIPT, variable);
+        }
+        String cause = variable.equals("KAFKA_PORT") ? ", which Kubernetes does if there is a Service named kafka" : "";
+        return Values.refusal(Refusal.Kind.SCRIPT, variable, "its image's start script ends because " + variable
+            + (obstacle.missing() ? " is not set" : " is set" + cause));
+    }
+
+    /** A plain file without roles can be an excerpt. */
+    private static Stop withoutRoles(ServerSettings settings) {
+        if (settings.isInZooKeeperMode()) {
+            return Values.doubt(Doubt.Kind.ZOOKEEPER, "");
+        }
+        boolean isWholeContainer = settings.launch().filter(launch -> launch.whole() && launch.isContainer()).isPresent();
+        if (isWholeContainer && settings.values().getOrDefault("process.roles", "").isEmpty()) {
+            return Values.refusal(Refusal.Kind.MISSING, "process.roles", "process.roles is not set");
+        }
+        return Values.doubt(Doubt.Kind.LEFT_OUT, "");
     }
 
     private static List<Stop> run(Values values, List<Check> checks) {

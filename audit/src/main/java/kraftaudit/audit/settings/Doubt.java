@@ -8,6 +8,10 @@ package kraftaudit.audit.settings;
 public record Doubt(Kind kind, String key) {
     /** The most telling comes first. */
     public enum Kind {
+        /** The start script of some images ends because of the variable. */
+        SCRIPT,
+        /** It has no roles, and is not a KRaft node. */
+        ZOOKEEPER,
         /** Some of the releases that the node may run refuse the value. */
         RELEASE,
         /** A config provider or a template fills the value in. */
@@ -25,6 +29,8 @@ public record Doubt(Kind kind, String key) {
     /** What was not examined, as a noun phrase. */
     public String words() {
         return switch (kind) {
+            case SCRIPT -> "whether its image accepts " + key + " as it is (the start scripts of some, such as Confluent's, end)";
+            case ZOOKEEPER -> "most of its settings, because it runs with ZooKeeper";
             case RELEASE -> "whether its release accepts " + key;
             case PROVIDER -> "the values that a provider or a template fills in";
             case CLASS -> "the class that " + key + " names";

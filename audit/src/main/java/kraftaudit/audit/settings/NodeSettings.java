@@ -93,9 +93,18 @@ public final class NodeSettings {
         return agreed(values -> {
             List<Listener> all = new ArrayList<>(Listener.parse(values, Listener.ADVERTISED));
             all.addAll(Listener.parse(values, Listener.BOUND));
-            return all.stream().filter(one -> one.name().equals(listener)).findFirst().filter(one -> one.port() > 0)
+            return all.stream().filter(one -> one.name().equals(listener)).findFirst()
+                .filter(one -> one.port() > 0 && !one.host().equals(Values.UNKNOWN_HOST))
                 .map(one -> new Endpoint(one.name(), one.host(), one.port()));
         });
+    }
+
+    /** The ports on which it listens as a controller; none if one of them is unknown. */
+    public List<Integer> controllerPorts() {
+        List<String> names = controllerListeners();
+        return agreed(values -> Optional.of(Listener.parse(values, Listener.BOUND).stream()
+            .filter(one -> names.contains(one.name())).map(Listener::port).toList())).filter(ports -> !ports.contains(0))
+            .orElse(List.of());
     }
 
     /** Such as {@code SASL_SSL}. */

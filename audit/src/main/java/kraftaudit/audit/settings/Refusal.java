@@ -14,6 +14,8 @@ public record Refusal(Kind kind, String key, String what) {
         /** KafkaConfig refuses the value, alone or together with another. */
         WRONG,
         /** KafkaConfig accepts the value, and the part of the node that uses it fails to start. */
-        UNUSABLE
+        UNUSABLE,
+        /** The start script of its image ends before Kafka begins. The key is a variable. */
+        SCRIPT
     }
 }

@@ -13,7 +13,9 @@ import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.release.KnownReleases;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Definitions;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -42,8 +44,21 @@ public record Releases(List<Release> possible) {
         return new Releases(ALL);
     }
 
-    /** From the node's text log and its registration, or else all that could run it. */
+    /** For settings alone: the release of their image, or else any. */
+    public static Releases of(ServerSettings settings) {
+        return ofImage(settings).map(release -> new Releases(List.of(release))).orElse(any());
+    }
+
+    private static Optional<Release> ofImage(ServerSettings settings) {
+        return settings.launch().flatMap(Launch::release).flatMap(release -> printed(release + ".0"));
+    }
+
+    /** From the node's image, or else its text log and its registration, or else all that could run it. */
     public static Releases of(Analysis analysis, int node) {
+        Optional<Release> ofImage = Optional.ofNullable(analysis.settings().get(node)).flatMap(Releases::ofImage);
+        if (ofImage.isPresent()) {
+            return new Releases(List.of(ofImage.get()));
+        }
         List<Release> shown = Stream.concat(analysis.textLogs().ofNode(node).stream()
             .flatMap(log -> log.release().flatMap(Releases::printed).stream()), registered(analysis, node)).toList();
         if (!shown.isEmpty()) {

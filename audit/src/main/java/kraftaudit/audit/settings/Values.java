@@ -13,6 +13,9 @@ import kraftaudit.reader.settings.Shape;
 
 /** The settings of a node as one release reads them, with that release's defaults. */
 final class Values {
+    /** Stands for a host that a provider or a template fills in. */
+    static final String UNKNOWN_HOST = "HOST";
+
     private static final int LONGEST_SHOWN = 80;
     /** Keys that are always taken from a text log, unless it prints null for them. */
     private static final List<String> NULL_IN_DUMP = List.of(Listener.ADVERTISED, Listener.BETWEEN_BROKERS, "log.dirs");
@@ -121,11 +124,12 @@ final class Values {
         return settings.value(key).or(() -> withUnknownHosts(key)).orElseThrow(() -> doubt(Doubt.Kind.PROVIDER, ""));
     }
 
-    /** Where a provider fills in only host names, the names and the ports of the listeners are still known. */
+    /** Where a provider fills in only hosts or ports, the rest of the addresses is still known. Port 0 clashes with no other. */
     private Optional<String> withUnknownHosts(String key) {
-        return Optional.ofNullable(settings.values().get(key)).filter(any -> key.endsWith(Listener.BOUND))
-            .map(listeners -> listeners.replaceAll("://[\\w.-]*\\$\\{[^{},]*}[\\w.-]*(?=:[0-9])", "://HOST"))
-            .filter(listeners -> !listeners.contains("${") && !listeners.contains("{{"));
+        return Optional.ofNullable(settings.values().get(key)).filter(any -> key.matches(".*listeners|controller\\.quorum\\..*"))
+            .map(list -> list.replaceAll("(?<=://|@)[\\w.${}-]*\\$\\{}[\\w.-]*(?=:)", UNKNOWN_HOST))
+            .map(list -> list.replaceAll(":[0-9]*\\$\\{}[0-9]*(?=\\s*(,|$))", ":0"))
+            .filter(list -> !list.contains("${") && !list.contains("{{"));
     }
 
     /** The value in force; empty where Kafka has null. */

@@ -138,6 +138,11 @@ final class ConnectionChecks {
         return node.mechanisms(listener).filter(enabled -> !enabled.contains(mechanism)).isPresent();
     }
 
+    /** The pod that uses such a ConfigMap usually puts its own address in place of the one there. */
+    private static boolean isTemplate(NodeSettings node) {
+        return node.given().launch().filter(launch -> !launch.whole() && !launch.isContainer()).isPresent();
+    }
+
     /** A broker looks for its own inter-broker listener among those that the other has registered. */
     private void toBrokers(NodeSettings node) {
         Optional<String> listener = node.brokerListener().filter(any -> node.given().isBroker());
@@ -147,7 +152,7 @@ final class ConnectionChecks {
         String name = listener.get();
         Optional<String> protocol = node.protocol(name);
         Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(protocol));
-        Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty());
+        Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty() && !isTemplate(node));
         String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism, and restart.";
         for (NodeSettings other : settings.brokers()) {
             if (other == node) {

@@ -11,6 +11,7 @@ import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Refusal;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.Liveness;
 
@@ -32,7 +33,7 @@ final class SettingsChecks {
         for (Refusal refusal : settings.map(known -> known.acceptance().refusals()).orElse(List.of())) {
             // A node that runs has what its file lacks from --override or from the environment.
             if (!runs || refusal.kind() != Refusal.Kind.MISSING) {
-                Problem problem = Problem.of(rule(refusal), Effect.REFUSES, node, what(refusal),
+                Problem problem = Problem.of(rule(refusal), Effect.REFUSES, node, what(analysis, node.id(), refusal),
                     fix(analysis, node.id(), refusal));
                 found.add(runs ? problem.atNextRestart() : problem);
             }
@@ -46,7 +47,7 @@ final class SettingsChecks {
         for (NodeSettings node : ClusterSettings.of(analysis).byId().values()) {
             if (analysis.replicas().node(node.id()).isEmpty()) {
                 node.acceptance().refusals().forEach(refusal -> found.add(Problem.ofCluster(rule(refusal), Effect.AT_RISK, "node "
-                    + node.id() + " does not start with its settings: " + what(refusal),
+                    + node.id() + " does not start with its settings: " + what(analysis, node.id(), refusal),
                     fix(analysis, node.id(), refusal).on(List.of(node.id())))));
             }
         }
@@ -70,8 +71,9 @@ final class SettingsChecks {
         return liveness == Liveness.RUNNING || liveness == Liveness.UNKNOWN && node.phase() == Broker.Phase.ONLINE && !ended;
     }
 
-    private static String what(Refusal refusal) {
-        return refusal.what() + (refusal.kind() == Refusal.Kind.MISSING
+    private static String what(Analysis analysis, int node, Refusal refusal) {
+        boolean isContainer = analysis.settings().get(node).launch().filter(Launch::isContainer).isPresent();
+        return refusal.what() + (refusal.kind() == Refusal.Kind.MISSING && !isContainer
             ? ", unless it gets that with --override or from the environment" : "");
     }
 
@@ -88,6 +90,9 @@ final class SettingsChecks {
 
     private static Action fix(Analysis analysis, int node, Refusal refusal) {
         String variables = analysis.settings().get(node).overriddenIn().get(refusal.key());
+        if (refusal.kind() == Refusal.Kind.SCRIPT) {
+            return Action.of(Type.CHANGE_SETTING, "Correct " + refusal.key() + " in its container's environment.");
+        }
         if (variables != null) {
             return Action.of(Type.CHANGE_SETTING, "Correct the variable for " + refusal.key() + " in " + variables
                 + ", which overrides its settings file.");

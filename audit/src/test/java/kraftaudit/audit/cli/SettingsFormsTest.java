@@ -270,7 +270,7 @@ class SettingsFormsTest {
         "server.properties | num.io.threads=many | server.properties, for which it is not clear",
         "old/server.properties | node.id=11 | old/server.properties, which differs from another settings file of its node",
         "node11/kafka.properties | node.id=11 | node11/kafka.properties and node11/server.properties, which differ",
-        "node11/configmap.yaml | 'data: {server.properties: node.id=11}' | node11/configmap.yaml, which could not be read",
+        "node11/configmap.yaml | 'data: {server.properties: node.id=11' | node11/configmap.yaml, which could not be read",
         "node11/configmap.json | {\"data\": | node11/configmap.json, which could not be read"})
     void aFileThatIsNotUsedIsNamed(String name, String text, String words) throws IOException {
         write(name, text);

@@ -215,7 +215,7 @@ public final class CaptureFinder {
                     return p.file(FileKind.SERVER_SETTINGS, "");
                 }
                 FileKind kind = anyFile ? renamed(named.kind(), FolderListing.nameOf(p.real())) : named.kind();
-                return TextLogFiles.recognised(p.file(kind, named.note()), p.unpacker());
+                return SettingsByContent.recognised(TextLogFiles.recognised(p.file(kind, named.note()), p.unpacker()), true);
             }).sorted(BY_NAME).toList());
             if (found.stream().anyMatch(f -> anyFile ? f.kind().used() : isLog(f.kind()))) {
                 directories.add(new LogDirectory(FolderListing.nameOf(directory), found));

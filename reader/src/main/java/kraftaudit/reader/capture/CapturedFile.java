@@ -20,6 +20,11 @@ public record CapturedFile(Path path, String name, FileKind kind, long length, S
         return kind == FileKind.FOREIGN && note.equals(EMPTY_FOLDER);
     }
 
+    /** Whether it has settings under a name that could be that of a backup or a script, so that they are not used. */
+    public boolean onlyLooksLikeSettings() {
+        return kind == FileKind.SERVER_SETTINGS && note.equals(SettingsByContent.LOOKALIKE);
+    }
+
     /** The last part of its name. A file like {@code NAME (1).log} that is taken for {@code NAME.log} has the latter. */
     public String ownName() {
         String own = name.substring(name.lastIndexOf('/') + 1);

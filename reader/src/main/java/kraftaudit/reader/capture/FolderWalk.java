@@ -238,7 +238,7 @@ final class FolderWalk {
             return file.kind() == FileKind.ALMOST ? Rest.of(file, 1) : rest;
         }
         if (contents.isEmpty()) {
-            return Rest.of(TextLogFiles.recognised(file, path.unpacker()), 1);
+            return Rest.of(SettingsByContent.recognised(TextLogFiles.recognised(file, path.unpacker()), false), 1);
         }
         int before = directories.size();
         openArchives++;
@@ -254,7 +254,8 @@ final class FolderWalk {
             } else if (!rest.path().equals(contents.get())) {
                 // Kafka's files in an archive are not those of the log directory in which the archive lies.
                 boolean kept = EnumSet.of(FileKind.FOREIGN, FileKind.ALMOST, FileKind.SYMBOLIC_LINK, FileKind.TEXT_LOG)
-                    .contains(rest.kind()) || rest.kind() == FileKind.SERVER_SETTINGS && directories.size() > before;
+                    .contains(rest.kind())
+                    || rest.kind() == FileKind.SERVER_SETTINGS && (directories.size() > before || !rest.note().isEmpty());
                 files.add(kept ? rest : rest.as(FileKind.FOREIGN, "in no log directory of its archive"));
             }
         }

@@ -8,7 +8,8 @@ import kraftaudit.reader.text.Sniffer;
 /** Recognises text logs among the files that are not Kafka's own. */
 final class TextLogFiles {
     /** Documents and programs quote logs. */
-    private static final Pattern NO_LOG = Pattern.compile("(?is)\\._.*|.*\\.(html?|md|rst|adoc|java|scala|py|sh|jar|class)");
+    private static final Pattern NO_LOG =
+        Pattern.compile("(?is)\\._.*|.*\\.(html?|md|rst|adoc|java|scala|py|sh|jar|class|ya?ml)");
 
     private TextLogFiles() {
     }

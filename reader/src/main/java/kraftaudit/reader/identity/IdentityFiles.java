@@ -1,6 +1,7 @@
 package kraftaudit.reader.identity;
 
-import java.nio.file.Files;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kraftaudit.reader.capture.CapturedFile;
@@ -67,9 +68,20 @@ public final class IdentityFiles {
         return SmallFile.read(file, OffsetCheckpointFile::decode);
     }
 
-    /** server.properties. Values that can be secret are dropped. */
+    /** server.properties, or another file with the settings of one node. Values that can be secret are dropped. */
     public static FileReading<ServerSettings> settings(CapturedFile file) {
-        boolean collected = Files.exists(file.path().resolveSibling("kraft-audit-collect.txt"));
-        return SmallFile.read(file, text -> ServerSettings.decode(text, collected));
+        List<FileReading<ServerSettings>> nodes = settingsOfNodes(List.of(file));
+        if (nodes.isEmpty()) {
+            return SmallFile.read(file, new byte[0], nothing -> new ServerSettings(Collections.emptySortedMap()));
+        }
+        return nodes.size() == 1 ? nodes.get(0) : SettingsReadings.refused(file, "the settings of several nodes");
+    }
+
+    /**
+     * The settings of every node that some files describe, and a reading without a value for each file that cannot be read. An
+     * env file or a ConfigMap that a container refers to has no reading of its own.
+     */
+    public static List<FileReading<ServerSettings>> settingsOfNodes(List<CapturedFile> files) {
+        return SettingsReadings.of(files);
     }
 }

@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Shape;
 
 /**
@@ -14,8 +15,11 @@ import kraftaudit.reader.settings.Shape;
  *
  * @param values       trimmed, as Kafka does
  * @param overriddenIn for each key whose value comes from variables that lie over the file, the name of their file
+ * @param launch       how its container is started; empty for a plain file
  */
-public record ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn) {
+@SuppressWarnings("exports")
+public record ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn,
+    Optional<Launch> launch) {
     /** The keys that are kept, and that {@code collect} copies. None can hold a credential. */
     public static final List<String> KEYS = List.copyOf(HarmlessKeys.ALL);
 
@@ -25,6 +29,11 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
     public ServerSettings {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         overriddenIn = Collections.unmodifiableSortedMap(new TreeMap<>(overriddenIn));
+    }
+
+    /** Settings that belong to no container. */
+    public ServerSettings(SortedMap<String, String> values, Form form, SortedMap<String, String> overriddenIn) {
+        this(values, form, overriddenIn, Optional.empty());
     }
 
     /** The settings of a single source. */
@@ -51,33 +60,31 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         TEXT_LOG
     }
 
-    /** @param collected whether the file is a part of an archive of {@code collect} */
-    static ServerSettings decode(SmallFile file, boolean collected) throws SmallFile.Refused {
-        SettingsText text = SettingsText.read(file);
-        SortedMap<String, String> kept = new TreeMap<>(text.settings());
-        kept.keySet().removeIf(key -> !HarmlessKeys.contains(key));
-        kept.replaceAll(Shape::kept);
-        boolean earlier = collected && text.form() == Form.FILE;
-        return new ServerSettings(kept, earlier ? Form.COLLECTED_EARLIER : text.form());
-    }
-
     /** These settings with the variables of a container over them, which come from a file of the given name. */
     public ServerSettings under(ServerSettings variables, String name) {
+        if (variables.launch.filter(container -> container.image() == Launch.Image.BITNAMI).isPresent()) {
+            // That image ignores its variables if it is given a file.
+            return new ServerSettings(values, form, overriddenIn, Optional.of(Launch.ofFile("", isWhole(), List.of(name))));
+        }
         SortedMap<String, String> all = new TreeMap<>(values);
         all.putAll(variables.values);
         SortedMap<String, String> sources = new TreeMap<>(overriddenIn);
         variables.values.keySet().forEach(key -> sources.put(key, name));
-        return new ServerSettings(all, form, sources);
+        return new ServerSettings(all, form, sources, launch);
     }
 
     /** Whether the node has Kafka's default for a key that is missing here. If not, its value is unknown. */
     public boolean leavesAtDefault(String key) {
         return !has(key) && switch (form) {
-            case FILE -> HarmlessKeys.contains(key);
+            case FILE, VARIABLES -> isWhole() && HarmlessKeys.contains(key);
             case COLLECTED -> HarmlessKeys.ALL.contains(key);
             case COLLECTED_EARLIER -> HarmlessKeys.ALWAYS_COLLECTED.contains(key);
-            case VARIABLES, TEXT_LOG -> false;
+            case TEXT_LOG -> false;
         };
+    }
+
+    private boolean isWhole() {
+        return launch.map(Launch::whole).orElse(form != Form.VARIABLES);
     }
 
     /** Whether the file sets the key, even to something that only the node can resolve. */

@@ -2,7 +2,6 @@ package kraftaudit.reader.identity;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,34 +11,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.capture.ByteOrderMark;
 
-/**
- * The forms in which people keep the settings of a node: a properties file, the variables of an image, or a ConfigMap.
- *
- * @param settings every setting of the file, secret or not. The caller keeps the harmless ones
- */
-record SettingsText(Map<String, String> settings, ServerSettings.Form form) {
-    private static final String MARK_OF_COLLECT = "# kraft-audit collect: settings 2";
-
+/** Reads the text of a properties file as Kafka does. */
+final class SettingsText {
     /** A line that begins with the name of a setting. A host name is followed by a port instead. */
     private static final Pattern SETTING = Pattern.compile("[ \\t\\f]*([a-z][\\w-]*(?:\\.[\\w-]+)+)[ \\t]*(?:=|:(?![0-9])| "
         + "\\S).*");
 
-    static SettingsText read(SmallFile file) throws SmallFile.Refused {
-        boolean marked = ByteOrderMark.of(file.bytes()).isPresent();
-        String text = marked ? ByteOrderMark.decode(file.bytes()) : new String(file.bytes(), StandardCharsets.ISO_8859_1);
-        if (marked && SETTING.matcher(text.lines().findFirst().orElse("")).matches()) {
+    private SettingsText() {
+    }
+
+    /**
+     * Every setting, secret or not.
+     *
+     * @param file gets what is odd about the text
+     */
+    static Map<String, String> read(String text, SmallFile file) throws SmallFile.Refused {
+        if (ByteOrderMark.of(file.bytes()).isPresent() && SETTING.matcher(text.lines().findFirst().orElse("")).matches()) {
             file.wrong("", "no byte order mark", "a byte order mark, which Kafka takes for a part of the first key");
         }
-        text = ConfigMap.isOne(text) ? ConfigMap.settings(text) : ImageVariables.onLines(text);
-        Map<String, String> settings = properties(withoutSwallowedLines(text, file));
-        // The images write the variables over what the file says.
-        Map<String, String> variables = ImageVariables.settings(text);
-        settings.putAll(variables);
-        if (variables.keySet().stream().anyMatch(HarmlessKeys::contains)) {
-            return new SettingsText(settings, ServerSettings.Form.VARIABLES);
-        }
-        return new SettingsText(settings, text.startsWith(MARK_OF_COLLECT) ? ServerSettings.Form.COLLECTED
-            : ServerSettings.Form.FILE);
+        return properties(withoutSwallowedLines(text, file));
     }
 
     /** After a backslash that was left at the end of a line, the next setting would become a part of a harmless value. */

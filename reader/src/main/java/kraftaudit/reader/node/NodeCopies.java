@@ -16,6 +16,7 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Launch;
 
 /**
  * The nodes of a capture. No file says which log directories and settings belong together, so their ids decide, and then how
@@ -83,12 +84,13 @@ public record NodeCopies(List<NodeCopy> nodes, List<FileReading<ServerSettings>>
 
     /** An env file or a ConfigMap can be about anything, such as the heap. A failed copy can leave an empty file. */
     public static boolean isAboutKafka(FileReading<ServerSettings> file) {
-        return file.value().map(found -> !found.values().isEmpty()).orElse(file.file().name().endsWith(".properties"));
+        return file.value().map(found -> !found.values().isEmpty() || found.launch().filter(Launch::isContainer).isPresent())
+            .orElse(file.file().name().endsWith(".properties"));
     }
 
     /** Kafka's example is often copied by mistake. A node that really runs with it is node 1, and has no other node beside it. */
     private static boolean isExample(FileReading<ServerSettings> file, List<Disk> disks) {
-        if (file.value().filter(ServerSettings::hasExampleDirectories).isEmpty()
+        if (file.value().filter(settings -> settings.launch().isEmpty() && settings.hasExampleDirectories()).isEmpty()
             || disks.stream().anyMatch(disk -> NodeCopy.match(directories(file), disk).isPresent()
                 || disk.notes().filter(notes -> directories(file).contains(notes.folder())).isPresent())) {
             return false;

@@ -22,7 +22,8 @@ final class SettingsFiles {
     }
 
     static List<FileReading<ServerSettings>> read(List<CapturedFile> files) {
-        return files.stream().filter(file -> file.kind() == FileKind.SERVER_SETTINGS).map(IdentityFiles::settings).toList();
+        return IdentityFiles.settingsOfNodes(files.stream()
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList());
     }
 
     static String place(FileReading<ServerSettings> file) {
@@ -97,7 +98,10 @@ final class SettingsFiles {
     /** Empty unless the first has variables and the second is a readable file that has none over it yet. */
     private static Optional<FileReading<ServerSettings>> laidOver(FileReading<ServerSettings> variables,
         FileReading<ServerSettings> file) {
-        if (!isVariables(variables) || isVariables(file)) {
+        // A Compose file or a manifest says itself which file its container gets.
+        boolean isSelfContained = variables.value().flatMap(ServerSettings::launch)
+            .filter(launch -> launch.whole() && launch.isContainer()).isPresent();
+        if (!isVariables(variables) || isVariables(file) || isSelfContained) {
             return Optional.empty();
         }
         return file.value().filter(settings -> settings.overriddenIn().isEmpty())

@@ -1,0 +1,92 @@
+package kraftaudit.reader.identity;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import kraftaudit.reader.capture.ByteOrderMark;
+import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.deployment.Deployments;
+import kraftaudit.reader.deployment.Described;
+import kraftaudit.reader.deployment.NotReadable;
+import kraftaudit.reader.identity.ServerSettings.Form;
+import kraftaudit.reader.settings.Shape;
+
+/** The settings of each node in a set of files: properties files, env files, Compose files and manifests. */
+final class SettingsReadings {
+    private static final String MARK_OF_COLLECT = "# kraft-audit collect: settings 2";
+    private static final String EXPECTED = "the settings of a node";
+
+    private SettingsReadings() {
+    }
+
+    /** One reading for each node, and one for each file that cannot be read. */
+    static List<FileReading<ServerSettings>> of(List<CapturedFile> files) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        files.forEach(file -> SmallFile.read(file, SettingsReadings::text).value()
+            .ifPresent(text -> texts.put(file.name(), text)));
+        Deployments deployments = new Deployments(texts);
+        return files.stream().filter(file -> !deployments.isPartOfAnother(file.name()))
+            .flatMap(file -> of(file, deployments).stream()).toList();
+    }
+
+    private static String text(SmallFile file) {
+        return ByteOrderMark.of(file.bytes()).isPresent() ? ByteOrderMark.decode(file.bytes())
+            : new String(file.bytes(), StandardCharsets.UTF_8);
+    }
+
+    private static List<FileReading<ServerSettings>> of(CapturedFile file, Deployments deployments) {
+        try {
+            return deployments.nodes(file.name()).map(nodes -> nodes.stream().map(node -> described(file, node)).toList())
+                .orElseGet(() -> List.of(SmallFile.read(file, small -> properties(file, small))));
+        } catch (NotReadable why) {
+            return List.of(refused(file, why.getMessage()));
+        }
+    }
+
+    static FileReading<ServerSettings> refused(CapturedFile file, String found) {
+        return new FileReading<>(file, Optional.empty(),
+            List.of(new FileReading.Oddity(FileReading.Kind.UNREADABLE, OptionalInt.empty(), "", EXPECTED, found)),
+            Collections.emptySortedMap());
+    }
+
+    private static ServerSettings properties(CapturedFile file, SmallFile small) throws SmallFile.Refused {
+        // Kafka reads it as Latin-1.
+        String text = ByteOrderMark.of(small.bytes()).isPresent() ? text(small)
+            : new String(small.bytes(), StandardCharsets.ISO_8859_1);
+        Form form = Form.FILE;
+        if (text.startsWith(MARK_OF_COLLECT)) {
+            form = Form.COLLECTED;
+        } else if (Files.exists(file.path().resolveSibling("kraft-audit-collect.txt"))) {
+            form = Form.COLLECTED_EARLIER;
+        }
+        return new ServerSettings(kept(SettingsText.read(text, small)), form);
+    }
+
+    /** Kafka never reads the file itself, so its encoding does not matter. */
+    private static FileReading<ServerSettings> described(CapturedFile file, Described node) {
+        return SmallFile.read(file, new byte[0], small -> {
+            SortedMap<String, String> values = kept(SettingsText.read(node.properties(), small));
+            if (!node.launch().whole()) {
+                // Whatever completes a template can replace any placeholder in it.
+                values.replaceAll((key, value) -> Shape.isWithheld(value) ? Shape.UNKNOWN : value);
+            }
+            values.putAll(kept(node.variables()));
+            return new ServerSettings(values, node.properties().isEmpty() ? Form.VARIABLES : Form.FILE,
+                Collections.emptySortedMap(), Optional.of(node.launch()));
+        });
+    }
+
+    private static SortedMap<String, String> kept(Map<String, String> settings) {
+        SortedMap<String, String> kept = new TreeMap<>(settings);
+        kept.keySet().removeIf(key -> !HarmlessKeys.contains(key));
+        kept.replaceAll(Shape::kept);
+        return kept;
+    }
+}

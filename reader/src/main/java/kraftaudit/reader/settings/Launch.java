@@ -1,0 +1,47 @@
+package kraftaudit.reader.settings;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How a node is started, as far as a Compose file, a manifest or an env file shows it.
+ *
+ * @param name      that of its service, workload or ConfigMap; empty if the file describes nothing else
+ * @param release   such as {@code 3.9}, if the tag of its image shows it
+ * @param whole     whether nothing else gives it settings, so that a missing one has its default
+ * @param files     the names of further files from which it gets settings
+ * @param hosts     the names under which other containers reach it; empty if they are unknown
+ * @param replicas  how many containers run with these settings; 0 if the file describes no container
+ * @param clusterId the id with which its image formats a new log directory. It is only compared, and never shown
+ */
+public record Launch(String name, Image image, Optional<String> release, boolean whole, List<String> files, Set<String> hosts,
+    int replicas, Optional<String> clusterId, List<Obstacle> obstacles) {
+    /** Whose start script turns variables into settings. */
+    public enum Image {
+        APACHE, CONFLUENT, BITNAMI,
+        /** An image whose script is not known. */
+        OTHER,
+        /** An env file does not say. Its variables are read as Apache's and Confluent's images read them. */
+        UNSTATED
+    }
+
+    /**
+     * A variable because of which the start script ends the container.
+     *
+     * @param missing whether the script needs it; otherwise the script refuses it
+     * @param certain false if that depends on an image or a version that is not known
+     */
+    public record Obstacle(String variable, boolean missing, boolean certain) {
+    }
+
+    /** Whether a file says that a container runs it, and with which image. */
+    public boolean isContainer() {
+        return replicas > 0;
+    }
+
+    /** For a properties file, which is read as it is. */
+    public static Launch ofFile(String name, boolean whole, List<String> files) {
+        return new Launch(name, Image.OTHER, Optional.empty(), whole, files, Set.of(), 0, Optional.empty(), List.of());
+    }
+}
