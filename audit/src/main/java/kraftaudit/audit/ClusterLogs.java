@@ -1,10 +1,12 @@
 package kraftaudit.audit;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
@@ -22,9 +24,11 @@ final class ClusterLogs {
     static TextLogs of(TextLogs logs, List<CaptureHistory> all, CaptureHistory cluster) {
         List<NodeLog> nodes = logs.nodes().stream().filter(log -> owner(log, all).filter(one -> one == cluster).isPresent())
             .toList();
-        return new TextLogs(nodes, logs.files().stream()
-            .filter(file -> all.size() == 1 || file.hasMuchUnread()
-                || nodes.stream().anyMatch(log -> log.files().contains(file.name()))).toList());
+        // A file that no cluster uses is kept with each, so that it is named as not examined.
+        Set<String> ofOthers = logs.nodes().stream().filter(log -> owner(log, all).isPresent())
+            .flatMap(log -> log.files().stream()).collect(Collectors.toCollection(HashSet::new));
+        nodes.forEach(log -> log.files().forEach(ofOthers::remove));
+        return new TextLogs(nodes, logs.files().stream().filter(file -> !ofOthers.contains(file.name())).toList());
     }
 
     /**

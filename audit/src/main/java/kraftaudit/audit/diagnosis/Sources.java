@@ -3,6 +3,7 @@ package kraftaudit.audit.diagnosis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,7 +85,14 @@ public final class Sources {
     private Examined textLogs(TextLogs logs) {
         List<Integer> here = logs.nodes().stream().flatMapToInt(log -> log.nodeId().stream()).distinct().sorted().boxed()
             .toList();
-        Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, LogWords.unread(logs.files()),
+        List<String> limits = new ArrayList<>(LogWords.unread(logs.files()));
+        Set<String> used = logs.nodes().stream().flatMap(log -> log.files().stream()).collect(Collectors.toSet());
+        List<String> unused = logs.files().stream().filter(file -> !file.hasMuchUnread() && file.failure().isEmpty())
+            .map(TextLogs.FileRead::name).filter(name -> !used.contains(name)).toList();
+        if (!unused.isEmpty()) {
+            limits.add(UnusedSettings.some(unused) + ", in which no line is known to be from a node of this cluster");
+        }
+        Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, limits,
             here.containsAll(nodes.all()) ? "" : "each node's server.log");
         List<String> releases = logs.nodes().stream().filter(log -> log.nodeId().isPresent())
             .flatMap(log -> log.release().stream()).distinct().sorted().toList();

@@ -138,7 +138,7 @@ public final class UnusedSettings {
         return phrases;
     }
 
-    private static String some(List<String> names) {
+    static String some(List<String> names) {
         if (names.size() <= MOST_NAMES) {
             return English.and(names);
         }

@@ -2,9 +2,11 @@ package kraftaudit.audit.evidence;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,8 +60,23 @@ final class Alignment {
         // If an archive lies beside its unpacked contents, only the real names tell the two apart.
         if (unpacked.size() == named.size() && !unpacked.keySet().equals(named.keySet())) {
             ways.addAll(withoutCommonFolders(unpacked));
+            inPlace(named).ifPresent(moved -> ways.addAll(withoutCommonFolders(moved)));
         }
         return ways;
+    }
+
+    /** As if each archive had been unpacked into the folder in which it lies. Empty if files would overwrite each other. */
+    private static Optional<SortedMap<String, EvidenceFile>> inPlace(SortedMap<String, EvidenceFile> named) {
+        SortedMap<String, EvidenceFile> files = new TreeMap<>();
+        for (EvidenceFile file : named.values()) {
+            boolean isOpenedArchive = !named.subMap(file.name() + "/", file.name() + "0").isEmpty();
+            String key = Stream.of(file.name().split("(?<=/)"))
+                .filter(part -> !part.endsWith("/") || !ARCHIVE_ENDING.matcher(part).find()).collect(Collectors.joining());
+            if (!isOpenedArchive && files.put(key, file) != null) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(files);
     }
 
     /** The files as they are, then without each further folder that holds all of them. */

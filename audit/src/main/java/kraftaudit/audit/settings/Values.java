@@ -148,7 +148,7 @@ final class Values {
     String whole(String key, String value) throws Stop {
         boolean isAddress = List.of(Listener.BOUND, Listener.ADVERTISED).contains(key)
             || key.startsWith("controller.quorum.") && behaves(Behaviour.MATCHES_WHOLE_ADDRESSES);
-        if (Shape.isWithheld(value) && !isAddress && !NAMES.contains(key)) {
+        if (value.equals(Shape.WITHHELD) && !isAddress && !NAMES.contains(key)) {
             throw doubt(Doubt.Kind.NOT_CHECKED, key.startsWith("listener.name.") ? "a setting of one listener" : key);
         }
         return value;

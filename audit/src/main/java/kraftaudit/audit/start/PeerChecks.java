@@ -98,11 +98,15 @@ public final class PeerChecks {
         for (String entry : node.given().list(QuorumChecks.VOTERS)) {
             Matcher parts = VOTER.matcher(entry);
             NodeSettings voter = parts.matches() ? settings.byId().get(Integer.valueOf(parts.group(1))) : null;
-            if (voter == null || hosts(node).isEmpty() || hosts(voter).isEmpty()) {
+            if (voter == null) {
                 continue;
             }
             String host = parts.group(2).toLowerCase(Locale.ROOT);
             boolean isLoopback = LOOPBACK.matcher(host).matches();
+            boolean asksItself = isLoopback && voter == node && node.given().launch().filter(Launch::isContainer).isPresent();
+            if (!asksItself && (hosts(node).isEmpty() || hosts(voter).isEmpty())) {
+                continue;
+            }
             boolean isItsHost = isLoopback ? voter == node : hosts(voter).contains(host);
             // Compose also names a container after its project and its service.
             boolean mayBeItsHost = !isLoopback && (host.contains(".") || hosts(voter).stream().anyMatch(name ->

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.logs.LogSystem;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,14 @@ class ExportedLogsTest {
         Ran alone = Ran.run("logs", log.toString());
         assertEquals(ExitCode.INPUT, alone.code());
         assertTrue(alone.flat().startsWith("These files look like text logs, but their form was not understood"), alone.out());
+    }
+
+    @Test
+    void theLogOfAnotherClusterIsNamed() throws IOException {
+        Samples.copy(Captures.folder("migration-5-finalised"), folder.resolve("capture"));
+        Files.writeString(folder.resolve("other.log"), real(HALTED).replace("kRaftAuditSampleClust0", "anotherClusterAltogeth"));
+        String said = Ran.run("audit", folder.toString()).flat();
+        assertTrue(said.contains("other.log, in which no line is known to be from a node of this cluster"), said);
     }
 
     @Test

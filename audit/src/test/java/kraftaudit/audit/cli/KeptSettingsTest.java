@@ -112,6 +112,7 @@ class KeptSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {"x | x | " + STARTS,
         "1@kafka:9093 | 1@kafka:9094 | listens on port 9093", "1@kafka:9093 | 1@kafak:9093 | not a name of that controller's",
+        "1@kafka:9093 | kafka:9093 | must have the form id@host:port", "1@kafka:9093 | 1@localhost:9 | listens on port 9093",
         "KAFKA_PROCESS_ROLES | KAFKA_PROCESS_ROLE | process.roles is not set",
         "ID: 1 | ID: ${ID:-one} | " + UNKNOWN, "//kafka:9092 | //${HOST}:${PORT} | " + UNKNOWN,
         "PLAINTEXT://kafka:9092 | OTHER://${HOST}:${PORT} | has no listener of that name",
@@ -133,6 +134,13 @@ class KeptSettingsTest {
         assertTrue(said("pod.yaml", POD).contains("start script ends because KAFKA_PORT is set"));
         assertTrue(said("pod.yaml", POD + "  enableServiceLinks: false").startsWith(UNKNOWN));
         assertTrue(said("pod.yaml", POD.replace("confluentinc/cp-kafka:7.9.0", "apache/kafka:3.9.0")).startsWith(UNKNOWN));
+    }
+
+    @Test
+    void anOverrideFileCanCorrectAVariable() throws IOException {
+        assertTrue(said("compose.yaml", NODE + "      KAFKA_NUM_IO_THREADS: 0").startsWith(REFUSED));
+        assertTrue(said("compose.override.yaml", "services: {kafka: {environment: {KAFKA_NODE_ID: 1, KAFKA_NUM_IO_THREADS: 2}}}")
+            .startsWith(UNKNOWN));
     }
 
     @Test

@@ -11,12 +11,15 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.quote.Shell;
+import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +122,16 @@ class VerifyCommandTest {
         assertEquals(sha256(zip) + "  copies.zip\n", Files.readString(ofArchive.resolve("evidence.sha256")));
         Files.writeString(zip, "no longer an archive");
         assertEquals("CHANGED copies.zip", verify(ofArchive, zip).get(0));
+    }
+
+    @Test
+    void archivesOfNodesMayBeUnpackedWhereTheyLie() throws Exception {
+        Path packed = folder.resolve("packed");
+        Samples.copy(copies, packed);
+        assertEquals(0, Shell.run("sh", packed, Map.of(), "for n in */; do tar -czf ${n%/}.tgz $n && rm -r $n; done").code());
+        Path ofArchives = folder.resolve("case of archives");
+        Ran.run("audit", "--output", ofArchives.toString(), packed.toString());
+        assertEquals(List.of(), verify(ofArchives, copies));
     }
 
     @Test

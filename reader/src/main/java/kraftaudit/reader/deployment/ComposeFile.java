@@ -26,20 +26,19 @@ final class ComposeFile {
     }
 
     List<Container> containers(JsonNode document) {
-        // Such a file only adds to another.
-        boolean isOverride = name.contains("override");
-        return document.path("services").propertyStream()
-            .map(service -> container(service.getKey(), service.getValue(), isOverride || hasOverride())).toList();
+        return document.path("services").propertyStream().map(service -> container(service.getKey(), service.getValue()))
+            .toList();
     }
 
-    private boolean hasOverride() {
-        return texts.containsKey(name.replaceFirst("\\.ya?ml$", ".override$0")) && name.matches(".*\\.ya?ml");
+    /** The text of the file that Compose lays over this one. */
+    private Optional<String> override() {
+        return Optional.of(name.replaceFirst("\\.ya?ml$", ".override$0")).filter(other -> !other.equals(name)).map(texts::get);
     }
 
-    private Container container(String service, JsonNode spec, boolean isPart) {
+    private Container container(String service, JsonNode spec) {
         Map<String, String> variables = new HashMap<>();
         List<String> files = new ArrayList<>();
-        boolean hasUnseen = isPart || spec.has("extends");
+        boolean hasUnseen = name.contains(".override.") || override().isPresent() || spec.has("extends");
         for (JsonNode file : Documents.elements(spec.path("env_file"))) {
             String path = resolved(file.isObject() ? file.path("path").asText() : file.asText());
             if (texts.containsKey(path)) {
@@ -52,6 +51,7 @@ final class ComposeFile {
         }
         environment(spec.path("environment"))
             .forEach((variable, value) -> variables.put(variable, EnvFile.withoutReferences(value)));
+        override().ifPresent(text -> variables.replaceAll((variable, value) -> text.contains(variable) ? Shape.UNKNOWN : value));
         Optional<String> source = mounted(spec);
         source.filter(texts::containsKey).ifPresent(files::add);
         Container.Mount mount = source.map(path -> Container.Mount.of(Optional.ofNullable(texts.get(path))))

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The nodes that a set of files describes. The files are read together, because they refer to each other. */
 public final class Deployments {
     private static final Pattern STRUCTURED =
-        Pattern.compile("(?m)^(data|services|items|kind|apiVersion):|\\A\\s*+[\\[{]\\s*+[\"{]");
+        Pattern.compile("(?m)^(data|services|items|kind|apiVersion):|\\A\\s*+(\\[\\s*+)?\\{\\s*+\"");
     private static final Pattern MENTIONS_NODE = Pattern.compile("KAFKA_(CFG_)?(PROCESS_ROLES|NODE_ID|(ADVERTISED_)?LISTENERS)\\b"
         + "|(process\\.roles|node\\.id)[ \\t]*+=");
     private static final Pattern STRIMZI = Pattern.compile("(?m)^[ -]{0,2}kind: *+[\"']?Kafka(NodePool)?[\"']?\\s*?$");
@@ -42,7 +42,7 @@ public final class Deployments {
         if (!name.matches("(?is).*\\.(ya?ml|json)") && !STRUCTURED.matcher(text).find()) {
             Map<String, String> variables = EnvFile.variables(text);
             boolean isEnvFile = name.endsWith("env") || variables.keySet().stream().anyMatch(key -> key.startsWith("KAFKA_"));
-            if (isEnvFile && !text.matches("(?ms).*^[ \\t]*+(process\\.roles|node\\.id)[ \\t]*+=.*")) {
+            if (isEnvFile && !Manifests.ONLY_IN_NODES.matcher(text).find()) {
                 nodes.put(name, List.of(StartScript.run(Container.ofVariables("", variables, false))));
             }
             return;

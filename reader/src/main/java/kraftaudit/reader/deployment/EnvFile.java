@@ -12,7 +12,8 @@ final class EnvFile {
     private static final Pattern NAME = Pattern.compile("[ \\t]*+(?:(?:export|declare -x|typeset -x|ENV|-) ++)?"
         + "([A-Za-z_]\\w*+)[ \\t]*+[=:][ \\t]*+");
     private static final Pattern BESIDE_NUL = Pattern.compile("\\x00KAFKA_\\w+=|\\AKAFKA_\\w+=[^\\x00\\n]*\\x00");
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^}]*+}++|\\$\\([^)]*+\\)++|\\$[A-Za-z_]\\w*+|`[^`]*+`");
+    private static final Pattern REFERENCE =
+        Pattern.compile("\\$\\{[^}]{0,500}+}++|\\$\\([^)]{0,500}+\\)++|\\$[A-Za-z_]\\w*+|`[^`]*+`");
 
     private final String text;
     private int at;

@@ -17,7 +17,7 @@ import kraftaudit.reader.settings.Shape;
 
 /** The Kubernetes objects of all files. A workload can refer to a ConfigMap in another file. Secrets are never opened. */
 final class Manifests {
-    private static final Pattern ONLY_IN_NODES = Pattern.compile("(?m)^[ \\t]*+(process\\.roles|node\\.id|broker\\.id)\\s*[=:]");
+    static final Pattern ONLY_IN_NODES = Pattern.compile("(?m)^[ \\t]*+(process\\.roles|node\\.id|broker\\.id)\\s*[=:]");
     private static final Pattern FIXED_ID = Pattern.compile("(?m)^[ \\t]*+(node|broker)\\.id[ \\t]*+[=:][ \\t]*+[0-9]++\\s*?$");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w++)\\)");
     private static final int LONGEST_VALUE = 1 << 16;

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 public record Shape(String separators, List<String> entries) {
     /** Stands for a value that does not have the shape of its key. */
     public static final String WITHHELD = "(not shown)";
-    /** The same for super.users, if one of its entries is certainly no principal. */
-    public static final String NO_PRINCIPAL = "(not shown; no principal)";
+    /** The same, where Kafka is lenient about a key and still certainly refuses this value. */
+    public static final String MALFORMED = "(not shown; malformed)";
     /** Stands for whatever a config provider, a template, a shell or a Secret fills in. */
     public static final String UNKNOWN = "${}";
 
     private static final int LONGEST_ENTRY = 1000;
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^}]*+}");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^}]{0,500}+}");
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.");
     private static final String NAME = "[a-z0-9_.-]+";
     private static final String ADDRESS = "\\[?[a-z0-9_.%:-]*]?:-?[0-9]+";
@@ -51,7 +51,8 @@ public record Shape(String separators, List<String> entries) {
     private static final Map<String, Shape> SPECIAL = Map.of("listeners", LISTENERS, "advertised.listeners", LISTENERS,
         "controller.quorum.voters", list("[+-]?[0-9]+@" + CONTROLLER),
         "controller.quorum.bootstrap.servers", list(CONTROLLER),
-        "listener.security.protocol.map", new Shape(",", PROTOCOLS.stream().map(protocol -> "[^=]*: *" + protocol).toList()),
+        "listener.security.protocol.map",
+        new Shape(",", PROTOCOLS.stream().map(protocol -> "[^ =]* *: *" + protocol).toList()),
         "max.connections.per.ip.overrides", list("[a-z0-9_.%:-]+ *: *-?[0-9]+"),
         "zookeeper.connect", list(NAME + "(:[0-9]+)?(/[a-z0-9_./-]*)?", "\\[[a-f0-9:]+]:[0-9]+(/[a-z0-9_./-]*)?"),
         "sasl.kerberos.principal.to.local.rules", list("default", "rule:[^ =]+"),
@@ -115,13 +116,21 @@ public record Shape(String separators, List<String> entries) {
         if (value.contains("${") || value.contains("{{")) {
             return UNKNOWN;
         }
-        boolean lacksType = Stream.of(value.split(";")).anyMatch(user -> !user.isBlank() && !user.contains(":"));
-        return key.equals("super.users") && lacksType ? NO_PRINCIPAL : WITHHELD;
+        return isRefusedAnyway(key, value) ? MALFORMED : WITHHELD;
+    }
+
+    private static boolean isRefusedAnyway(String key, String value) {
+        return switch (key) {
+            case "super.users" -> Stream.of(value.split(";")).anyMatch(user -> !user.isBlank() && !user.contains(":"));
+            case "controller.quorum.voters" -> Stream.of(value.split(",")).map(String::trim)
+                .anyMatch(voter -> !voter.isEmpty() && !voter.matches("[+-]?[0-9]+@.*:[0-9]+@*"));
+            default -> false;
+        };
     }
 
     /** Whether a text is the mark for a value that was not kept. Listener names are compared in upper case. */
     public static boolean isWithheld(String value) {
-        return value.equalsIgnoreCase(WITHHELD) || value.equals(NO_PRINCIPAL);
+        return value.equalsIgnoreCase(WITHHELD) || value.equals(MALFORMED);
     }
 
     private boolean fits(String value) {
