@@ -13,7 +13,6 @@ import kraftaudit.audit.report.Style;
 import kraftaudit.audit.settings.Doubt;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem;
-import kraftaudit.audit.start.SettingsAlone;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;

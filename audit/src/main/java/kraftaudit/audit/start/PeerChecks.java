@@ -1,7 +1,6 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
@@ -23,7 +21,7 @@ import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Launch;
 
 /** Settings of a new cluster's nodes that contradict each other. Once it has run, its metadata log is the better judge. */
-public final class PeerChecks {
+final class PeerChecks {
     private static final Pattern VOTER = Pattern.compile("([0-9]{1,9})@([\\w.-]+):([0-9]{1,5})");
     private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[0-9.]+");
 
@@ -32,13 +30,6 @@ public final class PeerChecks {
 
     private PeerChecks(ClusterSettings settings) {
         this.settings = settings;
-    }
-
-    /** Everything that comparing the nodes shows, for a cluster of which there are only settings. */
-    public static List<Problem> withoutDirectories(Analysis analysis, boolean hasAllBrokers) {
-        List<Problem> ofWork = hasAllBrokers ? WorkChecks.of(analysis) : List.of();
-        return Stream.of(of(analysis), ConnectionChecks.of(analysis), ofWork).flatMap(List::stream)
-            .filter(problem -> problem.effect() != Effect.NOTE).sorted(Comparator.comparing(Problem::effect)).toList();
     }
 
     static List<Problem> of(Analysis analysis) {

@@ -1,9 +1,11 @@
 package kraftaudit.audit.start;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
@@ -58,6 +60,13 @@ public final class StartRules {
     public static final List<Rule> OF_DISKS = DiskRules.ROWS;
 
     private StartRules() {
+    }
+
+    /** What comparing the nodes shows, worst first, for a cluster of which there are only settings. */
+    public static List<Problem> betweenNodes(Analysis analysis, boolean hasAllBrokers) {
+        List<Problem> ofWork = hasAllBrokers ? WorkChecks.of(analysis) : List.of();
+        return Stream.of(PeerChecks.of(analysis), ConnectionChecks.of(analysis), ofWork).flatMap(List::stream)
+            .filter(problem -> problem.effect() != Problem.Effect.NOTE).sorted(Comparator.comparing(Problem::effect)).toList();
     }
 
     private static ToLongFunction<Analysis> nodes(Predicate<NodeCopy> examined) {

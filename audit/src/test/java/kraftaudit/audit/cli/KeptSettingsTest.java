@@ -144,6 +144,16 @@ class KeptSettingsTest {
     }
 
     @Test
+    void variablesThatAreNotANodesAreNotRefused() throws IOException {
+        said(".env", "KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker");
+        said("app.yaml", "kind: ConfigMap\ndata: {KAFKA_COMPRESSION_TYPE: none}\n---\nkind: Pod\nimage: my/kafka-client");
+        String said = said("compose.yaml", NODE);
+        assertTrue(said.startsWith(STARTS), said);
+        assertTrue(said("compose.yaml", NODE.replace("apache/kafka", "my/own").replace("//kafka", "//_{HOST}"))
+            .startsWith(UNKNOWN));
+    }
+
+    @Test
     void whatAnInitContainerAddsIsUnknown() throws IOException {
         assertTrue(said("configmap.yaml", "data:\n  server.properties: |\n    process.roles=broker\n    num.io.threads=__N__")
             .startsWith(UNKNOWN));

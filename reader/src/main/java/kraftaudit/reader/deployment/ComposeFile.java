@@ -38,6 +38,8 @@ final class ComposeFile {
     private Container container(String service, JsonNode spec) {
         Map<String, String> variables = new HashMap<>();
         List<String> files = new ArrayList<>();
+        // Compose fills in references from this file, so its variables are not those of a node of their own.
+        Optional.of(resolved(".env")).filter(texts::containsKey).ifPresent(files::add);
         boolean hasUnseen = name.contains(".override.") || override().isPresent() || spec.has("extends");
         for (JsonNode file : Documents.elements(spec.path("env_file"))) {
             String path = resolved(file.isObject() ? file.path("path").asText() : file.asText());

@@ -146,7 +146,7 @@ final class Manifests {
     }
 
     /** A pod can add to it. A file without a fixed id is a template that an init container or an operator completes. */
-    private static List<Described> ofConfigMap(Resource configMap) {
+    private List<Described> ofConfigMap(Resource configMap) {
         JsonNode data = configMap.tree().path("data");
         Map<String, String> variables = new HashMap<>();
         for (Map.Entry<String, JsonNode> entry : data.properties()) {
@@ -156,11 +156,15 @@ final class Manifests {
                 variables.put(entry.getKey(), EnvFile.withoutReferences(entry.getValue().asText()));
             }
         }
-        Described ofVariables = StartScript.run(Container.ofVariables(configMap.name(), variables, true));
+        Container container = Container.ofVariables(configMap.name(), variables, true);
+        Described ofVariables = StartScript.run(container);
         List<Map.Entry<String, JsonNode>> files = NODE_FILE.stream().map(sign -> data.propertyStream().filter(sign).toList())
             .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
         if (files.isEmpty()) {
-            return ofVariables.variables().isEmpty() ? List.of() : List.of(ofVariables);
+            // Among other objects, it can hold the variables of a client.
+            boolean isAlone = resources.stream().filter(other -> other.file().equals(configMap.file())).count() == 1;
+            boolean isOfNode = isAlone && !ofVariables.variables().isEmpty() || StartScript.isNode(container);
+            return isOfNode ? List.of(ofVariables) : List.of();
         }
         return files.stream().map(file -> new Described(file.getValue().asText(), ofVariables.variables(),
             Launch.ofFile(files.size() == 1 ? configMap.name() : file.getKey(), FIXED_ID.matcher(file.getValue().asText()).find(),

@@ -17,6 +17,7 @@ import kraftaudit.reader.settings.Shape;
 
 /** What the start script of an image makes of a container's variables. */
 final class StartScript {
+    private static final String APACHE_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
     private static final String ROLES = "process.roles";
     private static final String BOUND = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
@@ -168,7 +169,7 @@ final class StartScript {
             return given.filter(id -> id.matches("[\\w-]{1,64}"));
         }
         return switch (name.image()) {
-            case APACHE -> Optional.of("the image's own");
+            case APACHE -> Optional.of(APACHE_CLUSTER_ID);
             case BITNAMI -> Optional.of("a random one for " + container.name()).filter(any -> !container.name().isEmpty());
             default -> Optional.empty();
         };
@@ -185,7 +186,7 @@ final class StartScript {
             return found;
         }
         // Later versions of the scripts may ask for less.
-        boolean isKnownScript = name.isBefore("4.1");
+        boolean isKnownScript = name.isBefore(isConfluent ? "4.1" : "3.9");
         String advertised = variables.getOrDefault("KAFKA_ADVERTISED_LISTENERS", "");
         boolean isOnlyController = variables.get("KAFKA_PROCESS_ROLES").equals("controller");
         if (isOnlyController && isSet("KAFKA_ADVERTISED_LISTENERS")) {

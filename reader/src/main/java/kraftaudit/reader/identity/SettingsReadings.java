@@ -16,6 +16,7 @@ import kraftaudit.reader.deployment.Deployments;
 import kraftaudit.reader.deployment.Described;
 import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.ServerSettings.Form;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Shape;
 
 /** The settings of each node in a set of files: properties files, env files, Compose files and manifests. */
@@ -73,14 +74,22 @@ final class SettingsReadings {
     private static FileReading<ServerSettings> described(CapturedFile file, Described node) {
         return SmallFile.read(file, new byte[0], small -> {
             SortedMap<String, String> values = kept(SettingsText.read(node.properties(), small));
+            SortedMap<String, String> variables = kept(node.variables());
+            // Whatever completes a template can replace any placeholder in it, and so can a script that is not known.
             if (!node.launch().whole()) {
-                // Whatever completes a template can replace any placeholder in it.
-                values.replaceAll((key, value) -> Shape.isWithheld(value) ? Shape.UNKNOWN : value);
+                values.replaceAll(SettingsReadings::unknownIfWithheld);
             }
-            values.putAll(kept(node.variables()));
+            if (node.launch().isContainer() && node.launch().image() == Launch.Image.OTHER) {
+                variables.replaceAll(SettingsReadings::unknownIfWithheld);
+            }
+            values.putAll(variables);
             return new ServerSettings(values, node.properties().isEmpty() ? Form.VARIABLES : Form.FILE,
                 Collections.emptySortedMap(), Optional.of(node.launch()));
         });
+    }
+
+    private static String unknownIfWithheld(String key, String value) {
+        return Shape.isWithheld(value) ? Shape.UNKNOWN : value;
     }
 
     private static SortedMap<String, String> kept(Map<String, String> settings) {

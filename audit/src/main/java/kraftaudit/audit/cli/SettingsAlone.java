@@ -1,4 +1,4 @@
-package kraftaudit.audit.start;
+package kraftaudit.audit.cli;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.settings.Acceptance;
 import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.start.Problem;
+import kraftaudit.audit.start.StartRules;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
@@ -27,16 +29,16 @@ import kraftaudit.reader.settings.Launch;
  * @param together what only shows when the nodes of a cluster are compared, worst first
  * @param absent   the ids of static voters whose settings are not here
  */
-public record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> absent) {
+record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> absent) {
     /** The answer for all nodes, the worst first. */
-    public enum Answer { REFUSED, IMPAIRED, UNKNOWN, NO_OBSTACLE }
+    enum Answer { REFUSED, IMPAIRED, UNKNOWN, NO_OBSTACLE }
 
     /** @param release the only one that was assumed; empty if the answer holds for several */
-    public record Node(FileReading<ServerSettings> file, Optional<Release> release, Acceptance acceptance) {
+    record Node(FileReading<ServerSettings> file, Optional<Release> release, Acceptance acceptance) {
     }
 
     /** @param upgrade the release that the settings are checked for; without it, that of their image, or else every release */
-    public static SettingsAlone of(List<FileReading<ServerSettings>> files, Optional<Release> upgrade, Schemas schemas,
+    static SettingsAlone of(List<FileReading<ServerSettings>> files, Optional<Release> upgrade, Schemas schemas,
         Profile profile) {
         List<FileReading<ServerSettings>> readable = files.stream().filter(file -> file.value().isPresent()).toList();
         List<Node> nodes = new ArrayList<>();
@@ -53,7 +55,7 @@ public record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integ
             boolean hasAlternatives = cluster.stream().map(file -> file.file().name() + " " + settings(file).nodeId()).distinct()
                 .count() > Set.copyOf(ids).size();
             if (!hasAlternatives) {
-                together.addAll(PeerChecks.withoutDirectories(Analysis.ofSettings(cluster, schemas, profile), knowsAllIds));
+                together.addAll(StartRules.betweenNodes(Analysis.ofSettings(cluster, schemas, profile), knowsAllIds));
             }
             cluster.stream().flatMap(file -> settings(file).voterIds().stream()).filter(id -> knowsAllIds && !ids.contains(id))
                 .forEach(absent::add);
@@ -84,7 +86,8 @@ public record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integ
     /** The name of a Compose service only holds within its file, and there localhost is the container itself. */
     private static Set<String> controllers(FileReading<ServerSettings> file) {
         Set<String> own = settings(file).launch().map(Launch::hosts).orElse(Set.of());
-        List<String> asked = QuorumChecks.controllers(settings(file));
+        List<String> asked = Stream.of("controller.quorum.voters", "controller.quorum.bootstrap.servers")
+            .flatMap(key -> settings(file).list(key).stream()).map(entry -> entry.substring(entry.indexOf('@') + 1)).toList();
         if (own.isEmpty()) {
             return Set.copyOf(asked);
         }
@@ -93,7 +96,7 @@ public record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integ
         return Stream.concat(hosts, own.stream()).map(host -> file.file().name() + " " + host).collect(Collectors.toSet());
     }
 
-    public Answer answer() {
+    Answer answer() {
         if (nodes.stream().anyMatch(node -> !node.acceptance().refusals().isEmpty())) {
             return Answer.REFUSED;
         }
