@@ -343,6 +343,9 @@
                  when the main code is compiled. -->
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Two processes keep two cores busy. Most tests are over before the second compiler would pay off. -->
+            <forkCount>2</forkCount>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
           </configuration>
         </plugin>
       </plugins>

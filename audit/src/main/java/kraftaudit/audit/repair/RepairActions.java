@@ -113,8 +113,7 @@ public final class RepairActions {
                 askForLogs(hold.nodes());
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
-                + "keep "
-                + "running go on serving the partitions that they lead.");
+                + "keep running go on serving the partitions that they lead.");
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as it has one, a replica "
                 + "that lacks messages can be elected.");
             case NO_MAJORITY -> {

@@ -74,12 +74,10 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
     private static boolean isAffected(Outlook outlook, Map<Integer, Node> nodes) {
         Node leader = nodes.get(outlook.partition().orElseThrow().partitionState().leader());
         boolean led = leader != null && leader.isRunning();
-        return outlook.replicas().stream().anyMatch(replica -> nodes.containsKey(replica.broker())
-            && switch (nodes.get(replica.broker()).process()) {
-                case RUNNING -> false;
-                case STOPPED_CLEANLY -> !led || replica.folder().isPresent();
-                case CRASHED, WAITING -> true;
-            });
+        return outlook.replicas().stream().filter(replica -> nodes.containsKey(replica.broker())).anyMatch(replica -> {
+            Process process = nodes.get(replica.broker()).process();
+            return process.mayHaveCrashed() || process == Process.STOPPED_CLEANLY && (!led || replica.folder().isPresent());
+        });
     }
 
     /** The folder that the model knows by its place. */

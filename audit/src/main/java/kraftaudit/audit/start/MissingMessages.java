@@ -1,9 +1,11 @@
 package kraftaudit.audit.start;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,8 @@ final class MissingMessages {
     private final Map<String, Offsets> committed = new LinkedHashMap<>();
     private final Map<String, Offsets> ifCrashed = new LinkedHashMap<>();
     private final Map<String, Offsets> inGaps = new LinkedHashMap<>();
+    /** For each partition, the folder with the highest high watermark. */
+    private final Map<String, Replica> witnesses = new HashMap<>();
     private final Map<String, Long> openTransactions = new LinkedHashMap<>();
 
     private MissingMessages(Analysis analysis) {
@@ -68,6 +72,8 @@ final class MissingMessages {
         ClusterAtEnd.Replica witness = partition.replicas().stream()
             .max(Comparator.comparingLong(replica -> replica.log().orElseThrow().highWatermark())).orElseThrow();
         long highWatermark = witness.log().orElseThrow().highWatermark();
+        model.outlooks().get(partition.name()).served(witness.broker())
+            .ifPresent(folder -> witnesses.put(partition.name(), folder));
         Offsets missing = Offsets.between(log.start(), highWatermark).minus(onDisks);
         if (!missing.isEmpty()) {
             (hasCrashed(witness.broker()) ? committed : ifCrashed).put(partition.name(), missing);
@@ -99,8 +105,7 @@ final class MissingMessages {
             return Optional.empty();
         }
         List<String> names = List.copyOf(losses.keySet());
-        List<Replica> folders = names.stream().flatMap(name -> model.outlooks().get(name).best(Replica::isServed).stream())
-            .toList();
+        List<Replica> folders = names.stream().map(witnesses::get).filter(Objects::nonNull).toList();
         String what = clause.formatted(Names.some(names.stream()));
         String offsets = OffsetWords.all(losses);
         Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(names.size() <= NAMED
@@ -111,8 +116,7 @@ final class MissingMessages {
             .because(OffsetWords.meaning(names));
         if (losses != inGaps) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
-                + "may "
-                + "have been. New messages reuse the lost offsets, so consumers can skip some.")
+                + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
                 .needs(Action.of(Action.Type.CHECK, "If a backup or another disk has more of " + Names.some(names.stream())
                     + ", add it and repeat the audit before these brokers start."));
         }

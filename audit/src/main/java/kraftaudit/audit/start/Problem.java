@@ -80,7 +80,9 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
         static List<Step> of(List<Action> actions) {
             List<Step> steps = new ArrayList<>();
             for (Action action : actions) {
-                if (action.tasks().isEmpty() && !action.text().isEmpty()) {
+                if (action.type() == Action.Type.KEEP_DOWN && action.text().isEmpty()) {
+                    steps.add(new Step("Keep it stopped, and follow the steps of `kraft-audit plan`.", ""));
+                } else if (action.tasks().isEmpty() && !action.text().isEmpty()) {
                     steps.add(new Step(action.text(), ""));
                 }
                 action.tasks().forEach(task -> steps.add(new Step(action.text(), Script.block(task))));

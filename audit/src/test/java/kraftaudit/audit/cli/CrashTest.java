@@ -80,11 +80,19 @@ class CrashTest {
         }
     }
 
-    /** The logs of node 2 end below their high watermarks too, and without nodes 1 and 3 it has no quorum. */
+    /** The logs of node 3 end below their high watermarks too, and without nodes 1 and 2 it has no quorum. */
     @Test
     void aNodeThatRunsAgainAfterACrashIsStillPartOfTheRepair() {
+        String said = Ran.run("audit", "--stopped=1,2", "../samples/emergencies/power-loss.tar.xz").flat();
+        assertInOrder(said, "Do not let the quorum form yet", "On node 3: Stop Kafka", "power-loss.tar.xz --stopped=1,2,3");
+    }
+
+    /** Node 2 never crashed, and the other two are a majority. */
+    @Test
+    void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "Do not let the quorum form yet", "On node 2: Stop Kafka", "short-tail-before --stopped=1,2,3");
+        assertInOrder(said, "On nodes 1 and 3: Let only the complete replicas", "Start nodes 1 and 3, in any order");
+        assertFalse(said.contains("Stop Kafka"), said);
     }
 
     @Test

@@ -69,6 +69,12 @@ class ManualTest {
         if (word.equals("LOGS")) {
             return ROOT.resolve("audit/src/test/logs/disk-full").toString();
         }
+        if (word.equals("/var/lib/kafka") || word.equals("LOG_DIRECTORY...")) {
+            return Samples.folder("night-of-trouble").resolve("node1").toString();
+        }
+        if (word.equals("server.properties")) {
+            return ROOT.resolve("audit/src/test/logs/power-loss-after/node1/server.properties").toString();
+        }
         if (word.equals("HASH")) {
             return "0".repeat(64);
         }

@@ -122,11 +122,12 @@ class SecondDefectTest {
     }
 
     @Test
-    void aDirectoryThatIsOnlyForMetadataServesNoPartition() throws IOException {
+    void aDirectoryThatIsOnlyForMetadataServesNoPartition() throws Exception {
         Captures.unpack(crash("replica-into-metadata-dir"), folder);
         Samples.copy(folder.resolve("node11/data/invoices-0"), folder.resolve("node13/metadata/invoices-0"));
         has(Ran.run("partitions", "--stopped", "--topic", "invoices", folder.toString()).flat(), "broker 13 UNUSED",
-            "invoices-0 has no folder on broker 13", "Let only the complete replicas");
+            "Let only the complete replicas");
+        assertEquals(List.of(12), repair(folder).batch().elections().get("invoices-0").isr());
     }
 
     @Test

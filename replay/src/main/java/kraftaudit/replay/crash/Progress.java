@@ -116,7 +116,7 @@ final class Progress {
         for (int leader : leaders(partition, batch, runs)) {
             boolean isNew = leader != Leadership.NONE && !cluster.isLed(partition);
             for (Loss loss : leader == Leadership.NONE ? Takeover.withoutLeader(partition) : Takeover.cost(partition, leader)) {
-                boolean doomed = isNew && (loss.kind() == Loss.Kind.TRUNCATED || loss.kind() == Loss.Kind.UNKNOWN);
+                boolean doomed = isNew && loss.kind() != Loss.Kind.GAP;
                 Loss rest = loss.kind() == Loss.Kind.GAP ? loss : loss.without(safe);
                 if (!rest.isEmpty() && (doomed || runs.test(loss.broker()))) {
                     losses.add(rest);

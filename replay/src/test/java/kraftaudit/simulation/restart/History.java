@@ -43,6 +43,9 @@ final class History {
             trouble();
             work(random.nextInt(5));
         }
+        if (oneIn(10)) {
+            restartInTurn(1 + random.nextInt(4));
+        }
         work(random.nextInt(6));
         disaster();
     }
@@ -82,6 +85,21 @@ final class History {
         } else if (cluster.isMajority(others)) {
             takeDown(broker);
             cluster.fence(broker);
+        }
+    }
+
+    /** Rolling restarts lose nothing, but leave the leader epochs far above those of an older metadata log. */
+    private void restartInTurn(int rounds) {
+        for (int i = 0; i < rounds * cluster.brokers.size(); i++) {
+            int broker = cluster.brokers.get(i % cluster.brokers.size());
+            if (cluster.serves(broker) && cluster.isMajority(cluster.running.stream().filter(id -> id != broker).toList())) {
+                cluster.stopCleanly(broker);
+                cluster.fence(broker);
+                cluster.register(broker);
+                cluster.unfence(broker);
+                cluster.topics.stream().filter(topic -> topic.disks.containsKey(broker))
+                    .forEach(topic -> cluster.fetch(topic, broker, Integer.MAX_VALUE));
+            }
         }
     }
 
