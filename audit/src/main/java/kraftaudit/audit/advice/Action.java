@@ -56,6 +56,8 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         CHANGE_SETTING(Precondition.NONE),
         /** Add the records that let only complete replicas lead. The controllers can start again afterwards. */
         REPAIR_METADATA(Precondition.NONE),
+        /** The planner adds this if the repair has to be on several disks before a start. */
+        VERIFY(Precondition.NONE),
         /** Turn to {@code recover}, whose plan takes over from there. */
         RECOVER_QUORUM(Precondition.NONE),
         /** Give the new voters the log that {@code recover} wrote. */

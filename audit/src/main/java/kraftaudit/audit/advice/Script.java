@@ -24,6 +24,9 @@ public final class Script {
     /** What the commands of a plan call the folder of the script. */
     public static final String FOLDER = "fix";
 
+    /** What the commands of a plan call the script for Kubernetes. */
+    public static final String PODS = "pods.sh";
+
     private static final Pattern DEFINITION = Pattern.compile("(?ms)^(?:#[^\\n]*\\n)*(\\w+)\\(\\) [{(]$.*?^[})]$");
     private static final Pattern WORD = Pattern.compile("[a-z_]+");
     /** By name, in the order of the file. */
@@ -32,9 +35,19 @@ public final class Script {
     private Script() {
     }
 
+    /** The script that stops pods, and collects and repairs their volumes. */
+    public static String forPods() {
+        return resource(PODS);
+    }
+
     /** How the plan of a recovery calls a step of its script. */
     public static String ofRecovery(String step) {
         return "sh \"$RECOVERED/" + NAME + "\" " + step;
+    }
+
+    /** The name of the step that reads what the nodes have printed in a step that verifies them. */
+    public static String verdictOf(int step) {
+        return "verify-" + step;
     }
 
     /** The whole script, given the tasks of each step by its number or name. */
@@ -61,9 +74,9 @@ public final class Script {
 
     /** One task as a block to paste. It has no comments, because an interactive zsh would run them. */
     public static String block(Task task) {
-        Stream<String> functions = definitions(task.lines()).stream().flatMap(String::lines)
+        Stream<String> functions = definitions(task.pasted()).stream().flatMap(String::lines)
             .filter(line -> !line.startsWith("#"));
-        return Stream.concat(functions, task.lines().stream()).collect(Collectors.joining("\n  ", "( set -eu\n  ", "\n)"));
+        return Stream.concat(functions, task.pasted().stream()).collect(Collectors.joining("\n  ", "( set -eu\n  ", "\n)"));
     }
 
     /** The functions that some lines call, and those that they call in turn. */

@@ -14,48 +14,81 @@ import kraftaudit.replay.crash.Step;
  * Shell lines that belong together, such as those for one log directory. They call the functions of {@code functions.sh} and
  * {@code recovery.sh}, which hold the guards. Text from the capture must be quoted.
  *
- * @param done    what the task leaves in {@code $OLD} when it has saved or repaired the folders of a node
+ * @param done    names a task that changes or saves something on a node, so that it can be verified
  * @param effects what it does to the cluster, for the gate
  * @param files   what it needs beside the script
+ * @param pasted  the same without those files, for the field {@code fix} in the JSON of {@code partitions}
  */
-public record Task(List<String> lines, Optional<Done> done, List<Step> effects, List<Attachment> files) {
+public record Task(List<String> lines, Optional<Done> done, List<Step> effects, List<Attachment> files, List<String> pasted) {
     public Task {
         lines = List.copyOf(lines);
         effects = List.copyOf(effects);
         files = List.copyOf(files);
+        pasted = List.copyOf(pasted);
     }
 
     public Task(List<String> lines) {
-        this(lines, Optional.empty(), List.of(), List.of());
+        this(lines, Optional.empty(), List.of(), List.of(), lines);
     }
 
-    /** @param name the argument of {@code begin} */
+    /** @param name the first argument of {@code program} */
     public record Done(int node, String name) {
     }
 
     public Task causing(List<Step> steps) {
-        return new Task(lines, done, steps, files);
+        return new Task(lines, done, steps, files, pasted);
     }
 
     public Task with(Attachment file) {
-        return new Task(lines, done, effects, Stream.concat(files.stream(), Stream.of(file)).toList());
+        return new Task(lines, done, effects, Stream.concat(files.stream(), Stream.of(file)).toList(), pasted);
     }
 
-    /** With a last line that leaves the mark. */
+    public Task named(Done name) {
+        return new Task(lines, Optional.of(name), effects, files, pasted);
+    }
+
+    /** With a last line that notes in {@code $OLD} that it is done. */
     public Task leaving(Done mark) {
-        String touch = "run touch \"$OLD\"/" + Quote.shell(mark.name() + ".done");
-        return new Task(Stream.concat(lines.stream(), Stream.of(touch)).toList(), Optional.of(mark), effects, files);
+        return new Task(Stream.concat(lines.stream(), Stream.of(call("note_done", mark.name()))).toList(), Optional.of(mark),
+            effects, files, pasted);
+    }
+
+    public Task pastedAs(List<String> others) {
+        return new Task(lines, done, effects, files, others);
+    }
+
+    /** The task that changes nothing, and fails unless the disk shows that this one is done. */
+    public Task verification() {
+        return new Task(Stream.concat(Stream.of("DRY_RUN=yes VERIFY=yes"), lines.stream()).toList(), done, List.of(), files,
+            List.of());
     }
 
     /** A call of a function, with each argument quoted. */
     public static String call(String function, Object... arguments) {
-        return Stream.of(arguments).map(argument -> " " + Quote.shell(argument.toString()))
+        return Stream.of(arguments).map(argument -> " " + quoted(argument.toString()))
             .collect(Collectors.joining("", function, ""));
+    }
+
+    /** dash has no {@code $'...'}, but its printf reads the same escapes. */
+    private static String quoted(String text) {
+        String word = Quote.shell(text);
+        return word.startsWith("$'") ? "\"$(printf -- " + word.substring(1).replace("%", "%%") + ")\"" : word;
     }
 
     /** The line that changes to a log directory, or skips the task on another machine. */
     public static String enter(NodeCopy node, Disk disk) {
-        return call("enter", disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
-            disk.id().map(DirectoryId::toString).orElse(""), node.path(disk).filter(path -> path.startsWith("/")).orElse(""));
+        return "enter" + identity(node, disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
+            disk.id().map(DirectoryId::toString).orElse(""), disk);
+    }
+
+    /** The four arguments by which {@code enter} knows a log directory. */
+    public static String identity(NodeCopy node, int id, String clusterId, String directoryId, Disk disk) {
+        return call("", id, clusterId, directoryId, node.path(disk).filter(path -> path.startsWith("/")).orElse(""));
+    }
+
+    /** The line that runs the repair program in a log directory. */
+    public static String program(String name, NodeCopy node, Disk disk, String command) {
+        return call("program", name, disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
+            disk.id().map(DirectoryId::toString).orElse("")) + " " + command;
     }
 }

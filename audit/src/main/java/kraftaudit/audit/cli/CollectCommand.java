@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;
@@ -45,6 +46,9 @@ final class CollectCommand implements Callable<Integer> {
     @Option(names = "--logs", paramLabel = "FOLDER", description = "also take Kafka's text logs, except the request log")
     private Optional<String> logs = Optional.empty();
 
+    @Option(names = "--kubernetes", description = "print a script that stops pods, and collects and repairs their volumes")
+    private boolean kubernetes;
+
     @Parameters(paramLabel = "PATH", arity = "0..*", description = "the log directories and the settings of this node")
     private List<String> given = List.of();
 
@@ -59,8 +63,11 @@ final class CollectCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, WrongUsage, InterruptedException {
         if (given.isEmpty() && logs.isEmpty()) {
-            spec.commandLine().getOut().print(script());
+            spec.commandLine().getOut().print(kubernetes ? Script.forPods() : script());
             return ExitCode.NOTHING;
+        }
+        if (kubernetes) {
+            throw new WrongUsage("--kubernetes only prints a script: kraft-audit collect --kubernetes > " + Script.PODS);
         }
         boolean toTerminal = out instanceof StandardOutput && Terminal.isStandardOutput();
         if (given.isEmpty() || toTerminal) {

@@ -4,13 +4,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Triage;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.PlanSteps;
+import kraftaudit.audit.recover.PlanText;
+import kraftaudit.audit.recover.Planner;
+import kraftaudit.audit.recover.RecoveredFolders;
+import kraftaudit.audit.recover.RecoveryPlan;
+import kraftaudit.audit.recover.RecoveryRefused;
+import kraftaudit.audit.recover.Request;
+import kraftaudit.audit.recover.Sentences;
+import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageTables;
@@ -35,6 +49,9 @@ final class PlanCommand extends CaptureCommand {
         description = "write the plan and the repair into this new or empty folder")
     private Optional<Path> folder = Optional.empty();
 
+    @Option(names = "--accept-loss", description = "write the recovery of a lost quorum even if committed records may be lost")
+    private boolean acceptLoss;
+
     @Override
     public List<String> columns() {
         return TriageTables.PLAN_COLUMNS;
@@ -53,25 +70,69 @@ final class PlanCommand extends CaptureCommand {
     }
 
     @Override
-    int answer(CaptureInput capture) throws OutputRefused, WrongUsage {
+    int answer(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage {
         AuditReport report = Rules.check(capture);
         Answers answers = Answers.of(report);
+        Optional<Request> recovery = report.hasDefect() ? Optional.empty() : recovery(report, answers.triage());
+        if (recovery.isPresent() && (folder.isPresent() || format.format() == FormatOption.Format.TEXT)) {
+            return recover(answers, Planner.plan(capture, recovery.get()));
+        }
         if (folder.isPresent()) {
             PlanFolder.write(folder.get(), input().paths(), answers, NextCommand.paths(List.of(), readingOptions()));
         }
+        print(answers, folder.map(written -> "\n" + new Page(output().style()).line(0, 2, PlanFolder.written(written, answers)))
+            .orElse(""));
+        return report.hasDefect() ? ExitCode.FAULT : ExitCode.NOTHING;
+    }
+
+    /** Empty unless the plan ends in a recovery that leaves nothing to choose. */
+    private static Optional<Request> recovery(AuditReport report, Triage triage) {
+        if (report.clusters().size() != 1) {
+            return Optional.empty();
+        }
+        Analysis analysis = report.clusters().get(0).analysis();
+        List<Integer> voters = Nodes.of(analysis).quorum().voters();
+        List<String> asked = triage.plan().stream().filter(step -> step.action().equals(Action.Type.RECOVER_QUORUM.name()))
+            .flatMap(step -> step.commands().stream()).distinct().toList();
+        List<Integer> survivors = RepairActions.newVoters(analysis, voters);
+        if (survivors.isEmpty() || !asked.equals(RepairActions.recovery(analysis, voters, "").commands())) {
+            return Optional.empty();
+        }
+        String ids = survivors.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return Optional.of(new Request(WantedVoter.parse(ids), Optional.empty(), false, Request.USUAL_MARGIN,
+            System.currentTimeMillis(), Request::randomId));
+    }
+
+    private int recover(Answers answers, RecoveryPlan made) throws OutputRefused, RecoveryRefused, WrongUsage {
+        if (folder.isEmpty()) {
+            print(answers, "\n" + PlanText.markdown(made));
+            return ExitCode.NOTHING;
+        }
+        boolean writes = made.loss().none() || acceptLoss;
+        if (writes) {
+            try (OutputFolder writing = OutputFolder.openNew(folder.get(), input().paths())) {
+                RecoveredFolders.write(writing, made);
+                writing.commit();
+            }
+        }
+        tellOfMissing(Sentences.warnings(made));
+        print(answers, "\n" + RecoverCommand.summary(output().style(), made, folder.filter(any -> writes)));
+        return writes ? ExitCode.NOTHING : ExitCode.FINDINGS;
+    }
+
+    /** @param more follows the steps in text */
+    private void print(Answers answers, String more) throws WrongUsage {
         Triage triage = answers.readWith(readingOptions()).triage();
         print(switch (format.format()) {
-            case TEXT -> text(answers);
+            case TEXT -> text(answers) + more;
             case CSV -> TriageTables.planCsv(triage, output().csvRaw());
             case JSON -> Json.write(PlanSteps.of(triage));
         });
-        return report.hasDefect() ? ExitCode.FAULT : ExitCode.NOTHING;
     }
 
     private String text(Answers answers) throws WrongUsage {
         Page page = new Page(output().style());
         TriageText.write(page, answers, NextCommand.paths(input().paths(), readingOptions()), false);
-        folder.ifPresent(written -> page.blank().line(0, 2, PlanFolder.written(written, answers)));
         return page.toString();
     }
 }

@@ -20,6 +20,7 @@ import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.report.Style;
 import kraftaudit.audit.typed.CopyName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -144,19 +145,20 @@ final class RecoverCommand extends CaptureCommand {
         } else {
             Page page = new Page(output().style());
             warnings.forEach(warning -> page.line(0, 0, warning).blank());
-            print(plan ? PlanText.markdown(made) : page + summary(made, write));
+            print(plan ? PlanText.markdown(made) : page + summary(output().style(), made, write ? folder : Optional.empty()));
         }
         return writing.isPresent() && !write ? ExitCode.FINDINGS : ExitCode.NOTHING;
     }
 
-    private String summary(RecoveryPlan made, boolean written) {
-        Page page = new Page(output().style());
+    /** @param folder empty if nothing was written, because the loss was not accepted */
+    static String summary(Style style, RecoveryPlan made, Optional<Path> folder) {
+        Page page = new Page(style);
         page.line(0, 0, Sentences.result(made)).blank();
         Sentences.loss(made).forEach(loss -> page.line(0, 0, loss).blank());
         if (!made.loss().changes().isEmpty()) {
             page.table(2, Sentences.changes(made.loss(), SHOWN)).blank();
         }
-        page.line(0, 0, written
+        page.line(0, 0, folder.isPresent()
             ? "Written to " + folder.get() + ". Now follow " + folder.get().resolve("PLAN.md") + ", step by step."
             : "Nothing was written. If you accept this, run the same command with --accept-loss.");
         return page.toString();

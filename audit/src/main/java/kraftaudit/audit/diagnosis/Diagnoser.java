@@ -66,7 +66,7 @@ public final class Diagnoser {
         List<Action> all = Repairs.of(analysis, actions).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
-            several ? "Cluster " + name + ": " : "", steps.size() + 1, analysis.upgrade());
+            several ? "Cluster " + name + ": " : "", steps.size() + 1, analysis.upgrade(), Pods.of(analysis));
         files.addAll(plan.files());
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.replay.crash.ClusterAtEnd;
@@ -28,14 +29,14 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
      */
     public static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix,
         int firstNumber) {
-        return of(nodes, cluster, wanted, clusterId, prefix, firstNumber, Optional.empty());
+        return of(nodes, cluster, wanted, clusterId, prefix, firstNumber, Optional.empty(), Optional.empty());
     }
 
     /** @param upgrade the release that the audit asked about */
     static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix, int firstNumber,
-        Optional<Release> upgrade) {
+        Optional<Release> upgrade, Optional<Pods> pods) {
         List<Action> actions = CheckedPlan.of(nodes, cluster, wanted);
-        StepWords words = new StepWords(nodes, actions, firstNumber, upgrade);
+        StepWords words = new StepWords(nodes, actions, firstNumber, upgrade, pods);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());
     }
 
@@ -52,6 +53,10 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
         for (int i = 0; i < actions.size(); i++) {
             if (!actions.get(i).tasks().isEmpty()) {
                 tasks.put(Integer.toString(steps.get(i).number()), actions.get(i).tasks());
+            }
+            if (actions.get(i).type() == Action.Type.VERIFY) {
+                Object[] names = actions.get(i).tasks().stream().map(task -> task.done().orElseThrow().name()).toArray();
+                tasks.put(Script.verdictOf(steps.get(i).number()), List.of(new Task(List.of(Task.call("all_verified", names)))));
             }
         }
         return tasks;

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Task;
 import kraftaudit.replay.crash.Liveness;
 
 /** Merges and orders the actions for one cluster, and drops those whose precondition fails. */
@@ -70,8 +71,23 @@ final class Planner {
         if (!has(Type.WRITE_SCRIPT) && plan.stream().anyMatch(action -> !action.tasks().isEmpty())) {
             plan.add(Action.of(Type.WRITE_SCRIPT, scripted, ""));
         }
+        verification(plan).ifPresent(plan::add);
         plan.sort(Comparator.comparing(Action::type));
         return plan;
+    }
+
+    /** A recovery needs none, because its script starts each node itself, and checks it first. */
+    private Optional<Action> verification(List<Action> plan) {
+        List<Task> changes = plan.stream().flatMap(action -> action.tasks().stream()).filter(task -> task.done().isPresent())
+            .toList();
+        List<Integer> changed = changes.stream().map(task -> task.done().orElseThrow().node()).distinct().toList();
+        boolean starts = plan.stream().anyMatch(action -> action.type() == Type.START);
+        if (!starts || has(Type.PLACE_RECOVERED_LOG) || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Gather what the first command prints on each "
+            + "node in one file. The second one reads it, and says whether you can start.", List.of(),
+            changes.stream().map(Task::verification).toList()));
     }
 
     /** The planner itself words the steps that keep nodes down and start them, so there is only one of each. */

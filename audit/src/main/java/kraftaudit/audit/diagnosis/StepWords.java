@@ -13,17 +13,22 @@ import kraftaudit.audit.upgrades.Release;
 
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */
 final class StepWords {
+    private static final String VERIFIED = "verified.txt";
+
     private final Nodes nodes;
     private final List<Action> plan;
     private final int firstNumber;
     private final boolean recovering;
     private final Optional<Release> upgrade;
+    private final Optional<Pods> pods;
 
-    StepWords(Nodes nodes, List<Action> plan, int firstNumber, Optional<Release> upgrade) {
+    StepWords(Nodes nodes, List<Action> plan, int firstNumber, Optional<Release> upgrade, Optional<Pods> pods) {
         this.nodes = nodes;
         this.plan = plan;
         this.firstNumber = firstNumber;
         this.upgrade = upgrade;
+        // Only pods that the plan stops need the script. A recovery has its own way of stopping and starting nodes.
+        this.pods = pods.filter(any -> plan.stream().anyMatch(StepWords::keepsStopped));
         recovering = plan.stream().anyMatch(action -> action.type() == Type.PLACE_RECOVERED_LOG);
     }
 
@@ -35,10 +40,30 @@ final class StepWords {
         if (action.type() == Type.WRITE_SCRIPT && !recovering) {
             commands.addAll(writingScript(action).commands());
         }
-        if (!action.tasks().isEmpty()) {
+        pods.ifPresent(known -> commands.addAll(onKubernetes(known, action)));
+        if (action.type() == Type.VERIFY) {
+            commands.add(scriptCall(action, number) + " >> " + VERIFIED);
+            commands.add("sh " + Script.FOLDER + "/" + Script.NAME + " " + Script.verdictOf(number) + " < " + VERIFIED);
+        } else if (!action.tasks().isEmpty()) {
             commands.add(scriptCall(action, number));
         }
         return new PlanStep(number, action.type().name(), clusterId, action.nodes(), (prefix + text(action)).strip(), commands);
+    }
+
+    private static boolean keepsStopped(Action action) {
+        return action.type() == Type.KEEP_DOWN || action.type().holdsBack();
+    }
+
+    /** Kubernetes starts a pod again by itself, so keeping it stopped and starting it take commands. */
+    private List<String> onKubernetes(Pods known, Action action) {
+        if (keepsStopped(action)) {
+            String stop = known.command("stop", action.nodes().isEmpty() ? nodes.all() : action.nodes());
+            boolean first = plan.stream().filter(StepWords::keepsStopped).findFirst().orElseThrow() == action;
+            return first ? List.of(Action.PROGRAM + " collect --kubernetes > " + Script.PODS, stop) : List.of(stop);
+        }
+        // The script starts all pods that it has stopped, so it is no use while one is held back or has to wait.
+        boolean all = plan.stream().noneMatch(other -> other.type().holdsBack() || other.type() == Type.START_LAST);
+        return action.type() == Type.START && all ? List.of(known.command("start", List.of())) : List.of();
     }
 
     /** Only an audit for the same release has the steps of an upgrade, and so the same numbers. */
@@ -54,8 +79,11 @@ final class StepWords {
         if (recovering) {
             return Script.ofRecovery(Integer.toString(number));
         }
+        if (pods.isPresent() && action.tasks().stream().anyMatch(task -> !task.files().isEmpty())) {
+            return pods.get().command("run " + number, action.nodes());
+        }
         boolean movesAside = action.type() == Type.SAVE || action.type() == Type.REPAIR_FILES
-            || action.type() == Type.REPAIR_METADATA;
+            || action.type() == Type.REPAIR_METADATA || action.type() == Type.VERIFY;
         return (movesAside ? "OLD=/path/outside/log-dirs " : "") + "sh " + Script.FOLDER + "/" + Script.NAME + " " + number;
     }
 
@@ -65,14 +93,14 @@ final class StepWords {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : "Write the repair" + (who.isEmpty() ? "" : ", and copy its folder to " + who)
+                : "Write the repair" + (who.isEmpty() || pods.isPresent() ? "" : ", and copy its folder to " + who)
                 + ". It deletes nothing, and --dry-run shows what it would do.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();
             case SAVE, REPAIR_FILES, BLOCK_CONTROLLERS, REPAIR_METADATA -> on(who + whileStopped(action), action);
             case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, RESTART, ADMINISTER,
-                RESTART_WITH_SETTING, FOLLOW_UP -> on(who, action);
+                RESTART_WITH_SETTING, FOLLOW_UP, VERIFY -> on(who, action);
         };
     }
 

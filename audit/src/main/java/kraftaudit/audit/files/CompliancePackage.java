@@ -39,6 +39,7 @@ import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
+import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditHtml;
 import kraftaudit.audit.report.AuditText;
@@ -109,6 +110,9 @@ public final class CompliancePackage {
         more.forEach(table -> streamed.addAll(table.files.keySet()));
         outputs(period, report, clusters(folder, period, report), facts.caseFile(), streamed)
             .forEach((name, text) -> outputs.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        if (outputs.containsKey(Script.NAME)) {
+            outputs.put(FixProgram.jar().name(), FixProgram.bytes());
+        }
         List<Manifest.Output> listed = new ArrayList<>(
             outputs.entrySet().stream().map(e -> output(e.getKey(), e.getValue())).toList());
         listed.add(write(folder, prefix, GAPS, PeriodTables::gaps, period));

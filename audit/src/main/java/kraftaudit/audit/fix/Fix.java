@@ -2,6 +2,7 @@ package kraftaudit.audit.fix;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,9 +12,12 @@ import java.util.List;
  * Carries out one step of a plan in one log directory. {@code fix.sh} gives it these arguments:
  *
  * <pre>
- * dry|real DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID block|install FILE CHECKSUM FROM BASE KEPT LENGTH LAST LENGTH
- * dry|real DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET LAST LENGTH)...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID block|install FILE CHECKSUM FROM BASE KEPT LENGTH LAST LENGTH
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET LAST LENGTH)...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID change EDIT...
  * </pre>
+ *
+ * <p>MODE is {@code real}, {@code dry}, or {@code verify}, which only succeeds if the disk shows that the step is done.
  */
 public final class Fix {
     private static final int COMMAND = 7;
@@ -36,13 +40,12 @@ public final class Fix {
 
     static int run(List<String> arguments, Writes writes, PrintStream out, PrintStream err) {
         try (LogDirectory directory = new LogDirectory(Path.of(arguments.get(1)))) {
-            directory.mustBelongTo(arguments.get(4), arguments.get(5), arguments.get(6));
             out.println("node " + arguments.get(4) + ", " + directory.path() + ": "
                 + new Fix(arguments, directory, writes).carryOut());
             return 0;
         } catch (Refusal refusal) {
             err.println("STOPPED: " + refusal.getMessage());
-        } catch (IOException failure) {
+        } catch (IOException | InvalidPathException failure) {
             err.println("STOPPED: " + failure + ". Nothing is lost. Remove the cause, and run this step again.");
         }
         return 1;
@@ -55,15 +58,49 @@ public final class Fix {
     private String carryOut() throws IOException, Refusal {
         String command = arguments.get(COMMAND);
         List<String> rest = arguments.subList(COMMAND + 1, arguments.size());
+        if (command.equals("change")) {
+            return change(new Change(directory.path(), keep(), rest));
+        }
+        mustBeOwn();
         if (command.equals("rescue")) {
             return rescue(rest);
         }
         MetadataRepair repair = new MetadataRepair(directory, writes, MetadataRepair.Patch.of(rest));
         if (repair.isDone()) {
-            return "done before: this controller has the repair";
+            return done("this controller has the repair");
         }
+        mustNotVerify();
         directory.mustBeStopped(dryRun);
         return command.equals("block") ? repair.block(dryRun) : repair.install(keep(), dryRun);
+    }
+
+    private void mustBeOwn() throws IOException, Refusal {
+        directory.mustBelongTo(arguments.get(4), arguments.get(5), arguments.get(6));
+    }
+
+    private boolean verifies() {
+        return arguments.get(0).equals("verify");
+    }
+
+    private void mustNotVerify() throws Refusal {
+        if (verifies()) {
+            throw new Refusal("node " + arguments.get(4) + " has not got all of the repair: run its earlier steps again");
+        }
+    }
+
+    private String done(String result) {
+        return verifies() ? "verified " + arguments.get(3) : "done before: " + result;
+    }
+
+    /** A change can give the directory another identity, so that is only compared while there is something to do. */
+    private String change(Change change) throws IOException, Refusal {
+        if (change.isDone()) {
+            return done("nothing is left to change");
+        }
+        mustNotVerify();
+        mustBeOwn();
+        directory.mustBeStopped(dryRun);
+        return change.carryOut(writes, dryRun);
     }
 
     /** Copying changes nothing in the log directory, so only a cut needs a stopped broker. */
@@ -77,8 +114,9 @@ public final class Fix {
             }
         }
         if (open.isEmpty()) {
-            return "done before. What was saved is in " + keep;
+            return done("what was saved is in " + keep);
         }
+        mustNotVerify();
         if (open.stream().anyMatch(Rescue::cuts)) {
             directory.mustBeStopped(dryRun);
         }

@@ -26,14 +26,17 @@ final class LogDirectory implements AutoCloseable {
         return path;
     }
 
-    /** An empty id is not compared, because the copy did not have it. */
+    /** An empty id is not compared, because the copy did not have it. Without any, the script has gone by the settings. */
     void mustBelongTo(String node, String clusterId, String directoryId) throws IOException, Refusal {
+        if (clusterId.isEmpty() && directoryId.isEmpty()) {
+            return;
+        }
         Properties identity = new Properties();
         try (InputStream in = Files.newInputStream(path.resolve("meta.properties"))) {
             identity.load(in);
         }
         boolean isNode = node.equals(identity.getProperty("node.id", identity.getProperty("broker.id", "")).strip());
-        if (!isNode || !matches(identity, "cluster.id", clusterId) || !matches(identity, "directory.id", directoryId)) {
+        if (!isNode && directoryId.isEmpty() || !matches(identity, "cluster.id", clusterId) || !matches(identity, "directory.id", directoryId)) {
             throw new Refusal(path + " is not the log directory of node " + node + " that was audited");
         }
     }
@@ -52,6 +55,10 @@ final class LogDirectory implements AutoCloseable {
             if (Files.exists(above) && above.toRealPath().startsWith(path) || Files.exists(above.resolve("meta.properties"))) {
                 throw new Refusal("OLD is inside a log directory");
             }
+        }
+        String type = Writes.store(folder).type();
+        if (List.of("overlay", "tmpfs").contains(type) && !type.equals(Writes.store(path).type())) {
+            throw new Refusal("OLD is in memory or in the container, and would not last: put it on a volume");
         }
         return folder;
     }

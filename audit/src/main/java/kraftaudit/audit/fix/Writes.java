@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -35,15 +36,25 @@ final class Writes {
         this.beforeWrite = beforeWrite;
     }
 
+    static Path unfinished(Path target) {
+        return target.resolveSibling(target.getFileName() + UNFINISHED);
+    }
+
+    private static Path nearest(Path path) {
+        return Files.exists(path) ? path : nearest(path.getParent());
+    }
+
+    /** The file system on which a path is, or will be. */
+    static FileStore store(Path path) throws IOException {
+        return Files.getFileStore(nearest(path));
+    }
+
     static void needRoom(Path folder, long bytes) throws IOException, Refusal {
-        Path existing = folder;
-        while (!Files.exists(existing)) {
-            existing = existing.getParent();
-        }
+        Path existing = nearest(folder);
         if (!Files.isWritable(existing)) {
             throw new Refusal("this user cannot write to " + existing);
         }
-        if (Files.getFileStore(existing).getUsableSpace() < bytes + SPARE_BYTES) {
+        if (bytes > 0 && store(existing).getUsableSpace() < bytes + SPARE_BYTES) {
             throw new Refusal(existing + " has no room for " + (bytes + SPARE_BYTES) + " more bytes");
         }
     }
@@ -58,6 +69,14 @@ final class Writes {
         }
     }
 
+    /** A folder in a log directory, with the owner and the permissions of that directory. */
+    void folderForKafka(Path folder) throws IOException {
+        folder(folder);
+        if (Trees.entries(folder).isEmpty()) {
+            giveToOwnerOfFolder(folder);
+        }
+    }
+
     void text(Path target, String text) throws IOException {
         write(target, file -> {
             ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
@@ -65,6 +84,20 @@ final class Writes {
                 file.write(bytes);
             }
         });
+    }
+
+    /** Retention goes by the time of a file if its batches have none, so the copy keeps that time. */
+    void copy(Path source, Path target) throws IOException {
+        copy(source, 0, Files.size(source), target);
+        Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
+    }
+
+    void link(Path link, Path target) throws IOException {
+        folder(link.getParent());
+        if (!Files.isSymbolicLink(link)) {
+            beforeWrite.run();
+            sync(Files.createSymbolicLink(link, target).getParent());
+        }
     }
 
     /** Writes the bytes {@code [from, to)} of another file. */
@@ -85,7 +118,7 @@ final class Writes {
 
     private void write(Path target, Content content) throws IOException {
         folder(target.getParent());
-        Path unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
+        Path unfinished = unfinished(target);
         beforeWrite.run();
         try (FileChannel file = FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
             StandardOpenOption.TRUNCATE_EXISTING, LinkOption.NOFOLLOW_LINKS)) {
@@ -103,29 +136,39 @@ final class Writes {
     static void giveToOwnerOfFolder(Path file) throws IOException {
         PosixFileAttributes folder = Files.readAttributes(file.toAbsolutePath().getParent(), PosixFileAttributes.class);
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-        view.setPermissions(PosixFilePermissions.fromString(PosixFilePermissions.toString(folder.permissions())
-            .replace('x', '-')));
+        String permissions = PosixFilePermissions.toString(folder.permissions());
+        view.setPermissions(PosixFilePermissions.fromString(Files.isDirectory(file) ? permissions : permissions.replace('x', '-')));
         if (Files.getAttribute(file, "unix:uid").equals(0)) {
             view.setGroup(folder.group());
             view.setOwner(folder.owner());
         }
     }
 
-    /** Moves a file into a folder without replacing anything. Between file systems, the original goes once the copy is whole. */
-    void setAside(Path file, Path folder) throws IOException {
-        folder(folder);
+    /** The name that a file can have in a folder without replacing anything else. */
+    static Path nameFor(Path file, Path folder) throws IOException {
         Path target = folder.resolve(file.getFileName());
-        for (int number = 2; Files.exists(target) && Files.mismatch(file, target) >= 0; number++) {
+        for (int number = 2; Files.isRegularFile(target) && Files.mismatch(file, target) >= 0; number++) {
             target = folder.resolve(file.getFileName() + "." + number);
         }
+        return target;
+    }
+
+    /** @throws AtomicMoveNotSupportedException if the target is on another file system */
+    void move(Path source, Path target) throws IOException {
+        folder(target.getParent());
         beforeWrite.run();
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        sync(target.getParent());
+        sync(source.getParent());
+    }
+
+    /** Moves a file into a folder without replacing anything. Between file systems, the original goes once the copy is whole. */
+    void setAside(Path file, Path folder) throws IOException {
+        Path target = nameFor(file, folder);
         try {
-            Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
-            sync(folder);
-            sync(file.getParent());
+            move(file, target);
         } catch (AtomicMoveNotSupportedException otherFileSystem) {
-            copy(file, 0, Files.size(file), target);
-            remove(file);
+            Trees.move(file, target, this);
         }
     }
 
@@ -137,7 +180,7 @@ final class Writes {
         }
     }
 
-    /** Only for a file that this program wrote or copied. */
+    /** Only for an empty folder, or a file that this program wrote or copied. */
     void remove(Path file) throws IOException {
         beforeWrite.run();
         Files.delete(file);

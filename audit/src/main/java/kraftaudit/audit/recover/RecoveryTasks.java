@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
+import kraftaudit.audit.repair.FixProgram;
 
 /** What the script does in each step of a recovery. The functions are in {@code recovery.sh}. */
 final class RecoveryTasks {
@@ -26,7 +27,8 @@ final class RecoveryTasks {
         // As the script reads it from meta.properties, where it drops the backslash of every escape.
         String clusterId = Quote.property(plan.clusterId()).replaceAll("\\\\(.)", "$1").stripTrailing();
         Object[] arguments = Stream.concat(Stream.of(clusterId, plan.addition().epoch()), nodes.stream()).toArray();
-        return new Task(Stream.concat(Stream.of(Task.call("recovery", arguments)), lines.stream()).toList());
+        return new Task(Stream.concat(Stream.of(Task.call("recovery", arguments)), lines.stream()).toList())
+            .with(FixProgram.jar());
     }
 
     Task stop(List<Integer> nodes) {

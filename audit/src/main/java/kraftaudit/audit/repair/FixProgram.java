@@ -17,16 +17,22 @@ import kraftaudit.audit.fix.Fix;
 import kraftaudit.reader.folder.SoundBatches;
 
 /** Packs the classes of the repair program into a jar, which goes to the nodes with the plan. */
-final class FixProgram {
-    private static final List<String> BESIDE_FIX = List.of("LogDirectory", "LogFolder", "MetadataRepair", "Refusal", "Rescue",
-        "Writes");
+public final class FixProgram {
+    private static final List<String> BESIDE_FIX = List.of("Change", "Conditions", "Edit", "Edits", "LogDirectory", "LogFolder",
+        "LogSwap", "MetadataRepair", "Preview", "Refusal", "Rescue", "Trees", "Writes");
     private static final Attachment JAR = pack();
 
     private FixProgram() {
     }
 
-    static Attachment jar() {
+    public static Attachment jar() {
         return JAR;
+    }
+
+    public static byte[] bytes() {
+        byte[] bytes = new byte[JAR.added().remaining()];
+        JAR.added().duplicate().get(bytes);
+        return bytes;
     }
 
     private static Attachment pack() {

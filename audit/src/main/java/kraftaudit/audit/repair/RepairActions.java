@@ -146,9 +146,18 @@ public final class RepairActions {
     }
 
     private void recover(String text) {
-        String voters = cluster.voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        actions.add(Action.of(Type.RECOVER_QUORUM, text).tool("recover", "--voters " + (voters.isEmpty() ? "IDS" : voters)
-            + " --plan"));
+        actions.add(recovery(analysis, cluster.voters(), text));
+    }
+
+    /** Every voter that still has a disk gets the recovered log, so that no node has to change its role. */
+    public static List<Integer> newVoters(Analysis analysis, List<Integer> voters) {
+        return voters.stream().filter(id -> analysis.nodes().stream().anyMatch(copy -> copy.id() == id)).toList();
+    }
+
+    /** The recovery that needs no choice between histories. */
+    public static Action recovery(Analysis analysis, List<Integer> voters, String text) {
+        String ids = newVoters(analysis, voters).stream().map(String::valueOf).collect(Collectors.joining(","));
+        return Action.of(Type.RECOVER_QUORUM, text).tool("recover", "--voters " + (ids.isEmpty() ? "IDS" : ids) + " --plan");
     }
 
     private void askForLogs(List<Integer> brokers) {

@@ -13,7 +13,6 @@ import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.capture.CapturedFile;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.Repair;
@@ -46,13 +45,13 @@ final class RepairTasks {
         KeptLog.Part kept = segments.get(segments.size() - 1);
         CapturedFile last = best.copy(node).scan().keptSegments().stream().map(Scan::file).filter(file -> file.length() > 0)
             .reduce((earlier, later) -> later).orElseThrow();
-        String arguments = Task.call("", patch.checksum(), patch.copiedLength() - lacking, base, kept.file().offset()
-            .orElseThrow(),
-            kept.length(), last.offset().orElseThrow(), last.length());
+        String arguments = Task.call("", patch.checksum(), patch.copiedLength() - lacking, base,
+            kept.file().offset().orElseThrow(), kept.length(), last.offset().orElseThrow(), last.length());
         String command = (step instanceof Step.Block ? "block" : "install") + " \"$FIX\"/" + patch.name() + arguments;
         BrokerCopy copy = analysis.replicas().node(node).orElseThrow();
-        return task(copy, copy.node().disks().get(0), "node" + node + "-metadata-" + patch.checksum(), command)
-            .causing(List.of(step)).with(patch);
+        Task.Done done = new Task.Done(node, "node" + node + "-metadata-" + patch.checksum());
+        Task task = task(copy, copy.node().disks().get(0), done.name(), command).causing(List.of(step)).with(patch);
+        return step instanceof Step.Block ? task : task.named(done);
     }
 
     /** @param rescues {@link Step.Save}s and {@link Step.Cut}s */
@@ -66,7 +65,8 @@ final class RepairTasks {
             String command = "rescue" + steps.stream().map(step -> " \\\n   " + words(step)).collect(Collectors.joining());
             String name = "node" + node.id() + "-" + Integer.toHexString((command + disk.id() + node.metadataEnd()).hashCode());
             Task task = task(node, disk, name, command).causing(steps);
-            tasks.add(analysis.recovery().isPresent() ? task.leaving(new Task.Done(node.id(), name)) : task);
+            Task.Done done = new Task.Done(node.id(), name);
+            tasks.add(analysis.recovery().isPresent() ? task.leaving(done) : task.named(done));
         });
         return tasks;
     }
@@ -87,9 +87,7 @@ final class RepairTasks {
     }
 
     private static Task task(BrokerCopy node, Disk disk, String name, String command) {
-        String identity = Task.call("", disk.nodeId().orElse(node.id()), disk.clusterId().orElse(""),
-            disk.id().map(DirectoryId::toString).orElse(""));
-        return new Task(List.of(Task.enter(node.node(), disk), "program " + name + identity + " " + command))
+        return new Task(List.of(Task.enter(node.node(), disk), Task.program(name, node.node(), disk, command)))
             .with(FixProgram.jar());
     }
 }

@@ -12,6 +12,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
+import kraftaudit.audit.replicas.Why;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
@@ -64,10 +65,20 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
                 .flatMap(replicas::leadership);
             if (leadership.isPresent() && outlooks.putIfAbsent(outlook.name(), outlook) == null) {
                 leadership.get().replicas().forEach(id -> nodes.computeIfAbsent(id, node));
-                partitions.add(new PartitionModel(analysis, outlook, leadership.get(), nodes).partition());
+                Partition partition = replicas.model(outlook, id -> nodes.containsKey(id) ? nodes.get(id) : node.apply(id),
+                    replica -> missedCrashedLeader(analysis, leadership.get(), replica));
+                partitions.add(recovering ? partition.withRaisedEpoch() : partition);
             }
         }
         return new RestartModel(new ClusterAtEnd(nodes, voters, partitions), outlooks, best);
+    }
+
+    /** A leader that came back from a crash can lack acknowledged messages, although Kafka calls its election clean. */
+    private static boolean missedCrashedLeader(Analysis analysis, Leadership leadership, Replica replica) {
+        long metadataEnd = analysis.replicas().node(replica.broker()).orElseThrow().metadataEnd();
+        return replica.why() == Why.DIVERGED && analysis.health().episodes().stream()
+            .anyMatch(down -> down.isFailure() && !down.isStall() && !down.lasts() && down.node() != replica.broker()
+                && leadership.replicas().contains(down.node()) && down.until(analysis.last()).offset() >= metadataEnd);
     }
 
     /** Under a running leader, a broker that shut down cleanly can only lose what an examined folder holds. */

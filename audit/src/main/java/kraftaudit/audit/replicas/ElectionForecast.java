@@ -61,7 +61,7 @@ final class ElectionForecast {
         return forecast.leaders(leadership(partition), broker -> !absent.contains(broker));
     }
 
-    private ClusterAtEnd.Node node(int broker) {
+    ClusterAtEnd.Node node(int broker) {
         boolean unfenced = phases.get(broker) == Broker.Phase.ONLINE || phases.get(broker) == Broker.Phase.UNKNOWN;
         return new ClusterAtEnd.Node(broker, liveness.apply(broker).process(), unfenced, ClusterAtEnd.MetadataLog.UNFIT);
     }

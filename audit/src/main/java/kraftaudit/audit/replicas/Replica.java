@@ -78,8 +78,7 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
 
     /**
      * Whether the files show which of the two goes further. Without batch headers they do if both end in the same segment, and
-     * the
-     * shorter one knows no later epoch.
+     * the shorter one knows no later epoch.
      */
     boolean isComparableTo(Replica other) {
         if (log().exact() && other.log().exact() || tail().isEmpty() || other.tail().isEmpty()) {
@@ -97,12 +96,6 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
             return isComparableTo(other) && tailLength() > other.tailLength();
         }
         return reachedEpoch() != other.reachedEpoch() ? reachedEpoch() > other.reachedEpoch() : reach() > other.reach();
-    }
-
-    /** Whether it began a later epoch at an offset that it still reaches, and where another replica has older records. */
-    boolean wentOnWithout(Replica other) {
-        return log().exact() && epochs().stream().anyMatch(start -> start.epoch() > other.log().lastEpoch()
-            && start.startOffset() <= log().end() && start.startOffset() < other.log().end());
     }
 
     /** Where it would truncate if another replica led; empty if it would keep everything. */

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.identity.DirectoryId;
@@ -25,8 +27,10 @@ import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
@@ -52,6 +56,7 @@ public final class Replicas {
     private final Map<Integer, FolderSorting> brokers = new HashMap<>();
     /** By the partition, or by name and topic id if the metadata has none. */
     private Map<Object, Outlook> outlooks;
+    private Map<Object, List<Replica>> loaded;
     private final Map<Object, List<Replica>> earlier = new HashMap<>();
     private Metadata metadata;
     private CrashSigns signs;
@@ -168,15 +173,36 @@ public final class Replicas {
             : Optional.of(forecast().leadership(partition));
     }
 
+    /**
+     * A partition with a known leadership, as the model of a restart sees it.
+     *
+     * @param missedCrashedLeader whether a broker that came back from a crash has led since a folder was last written
+     */
+    @SuppressWarnings("exports")
+    public ClusterAtEnd.Partition model(Outlook outlook, IntFunction<ClusterAtEnd.Node> processes,
+        Predicate<Replica> missedCrashedLeader) {
+        return new PartitionModel(this, outlook, processes, missedCrashedLeader).partition();
+    }
+
+    ClusterAtEnd.Partition model(Outlook outlook) {
+        return model(outlook, forecast()::node, any -> false);
+    }
+
+    /** The log that a folder has once its broker has loaded it; empty if its end is not known. */
+    @SuppressWarnings("exports")
+    public Optional<ReplicaLog> log(Outlook outlook, Replica folder) {
+        return new FolderLogs(this, outlook).of(folder, mayBeBehind(folder.broker()));
+    }
+
     /** Whether the segments of a folder are gone from the node, and not only left out of the copy. */
     public boolean isEmptied(Replica replica) {
-        read();
+        loadFolders();
         return brokers.containsKey(replica.broker()) && brokers.get(replica.broker()).isEmptied(replica.folder().orElseThrow());
     }
 
     /** Whether some broker is known to compact a partition. */
     public boolean mayBeCompacted(Entity partition) {
-        read();
+        loadFolders();
         return nodes.stream().anyMatch(node -> metadata.isCompacted(partition, node.node()));
     }
 
@@ -231,8 +257,9 @@ public final class Replicas {
             .map(one -> MessageLoss.of(read().get(partition), elections, one, node(one.former()))).orElse(MessageLoss.NOT_COPIED);
     }
 
-    private synchronized Map<Object, Outlook> read() {
-        if (outlooks == null) {
+    /** Every folder, as its own broker loads it. */
+    private synchronized Map<Object, List<Replica>> loadFolders() {
+        if (loaded == null) {
             metadata = new Metadata(state, changes);
             Map<Object, List<Replica>> found = new LinkedHashMap<>();
             state.ifPresent(end -> end.entities(Kind.PARTITION).forEach(partition -> found.put(partition, new ArrayList<>())));
@@ -240,8 +267,15 @@ public final class Replicas {
                 .forEach(node -> load(node, found));
             older.forEach(node -> node.disks().forEach(disk -> folders(disk, true)
                 .forEach(folder -> add(earlier, node.id(), disk, folder, Why.CHANGING))));
+            loaded = found;
+        }
+        return loaded;
+    }
+
+    private synchronized Map<Object, Outlook> read() {
+        if (outlooks == null) {
             Map<Object, Outlook> all = new LinkedHashMap<>();
-            found.forEach((key, replicas) -> all.put(key, key instanceof Entity partition
+            loadFolders().forEach((key, replicas) -> all.put(key, key instanceof Entity partition
                 ? meet(partition, replicas, earlier.getOrDefault(key, List.of()))
                 : new Outlook(replicas.get(0).partition(), Optional.empty(), replicas, List.of())));
             outlooks = Collections.unmodifiableMap(all);
@@ -301,7 +335,7 @@ public final class Replicas {
             }
         }
         replicas.sort(Comparator.comparingInt(Replica::broker));
-        Outlook loaded = new Outlook(name, Optional.of(partition), replicas, List.of());
-        return brokers.isEmpty() ? loaded : new Replication(loaded, brokers, metadata, this).outlook(before);
+        Outlook alone = new Outlook(name, Optional.of(partition), replicas, List.of());
+        return brokers.isEmpty() ? alone : new Replication(alone, brokers, metadata, this).outlook(before);
     }
 }

@@ -7,13 +7,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import kraftaudit.reader.identity.LeaderEpochs;
-import kraftaudit.reader.node.Disk;
+import kraftaudit.replay.crash.BestReplica;
+import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Partitions;
 
-/** What happens to the replicas of one partition once their brokers meet: who leads, and what the others give up. */
+/**
+ * Shows, folder by folder, what happens once the brokers of a partition meet. Who can lead and who is short comes from the model
+ * of a restart.
+ */
 final class Replication {
     private final Outlook loaded;
     private final Entity partition;
@@ -25,6 +29,8 @@ final class Replication {
     private final List<Integer> candidates;
     private final boolean electing;
     private final Optional<Replica> leader;
+    /** Present if a start elects a leader. */
+    private final Optional<ClusterAtEnd.Partition> model;
 
     /** @param loaded as each broker loads it */
     Replication(Outlook loaded, Map<Integer, FolderSorting> brokers, Metadata metadata, Replicas all) {
@@ -35,6 +41,7 @@ final class Replication {
         partition = loaded.partition().orElseThrow();
         state = metadata.state().orElseThrow().certain(partition);
         electing = state.leader() < 0 || isDown(state.leader());
+        model = electing ? all.leadership(partition).map(any -> all.model(loaded)) : Optional.empty();
         candidates = electing ? possibleLeaders() : List.of(state.leader());
         leader = electing ? loaded.best(one -> one.isServed() && candidates.contains(one.broker()))
             .or(() -> loaded.replicas().stream().filter(one -> leadsAlone(one) && isEmpty(one)).findFirst())
@@ -82,9 +89,7 @@ final class Replication {
                 : Why.IN_USE);
         } else if (mayLead && isShort(replica)) {
             return replica.because(Why.ORDER_DECIDES);
-        } else if (mayLead && all.mayBeBehind(replica.broker()) && !isEmpty(replica) && loaded.replicas()
-            .stream()
-            .anyMatch(other -> other.isServed() && other != replica && !replica.isComparableTo(other))) {
+        } else if (mayLead && all.mayBeBehind(replica.broker()) && !isEmpty(replica) && hasUnknownLog()) {
             return replica.because(Why.NOT_COMPARED);
         } else if (isEmpty(replica)) {
             return replica.because(candidates.isEmpty() ? Why.NO_METADATA : Why.FOLLOWS_WITHOUT_FOLDER);
@@ -102,36 +107,14 @@ final class Replication {
         };
     }
 
-    /** Whether it lacks messages that were, or may have been, acknowledged. */
     private boolean isShort(Replica replica) {
-        return endsBelowHighWatermark(replica) || isBehindAfterCrash(replica);
+        return model.filter(known -> known.leadership().replicas().contains(replica.broker())
+            && BestReplica.isShort(known, replica.broker())).isPresent();
     }
 
-    /** Its own, or that of a replica that is no older. */
-    private boolean endsBelowHighWatermark(Replica replica) {
-        long end = isEmpty(replica) ? 0 : replica.log().end();
-        BrokerCopy node = brokers.get(replica.broker()).broker();
-        boolean belowOwn = node.notedEnd(loaded.name()) > end
-            && replica.folder().filter(folder -> !all.hasOwnHighWatermark(node.node(), folder)).isEmpty()
-            && replica.disk().filter(disk -> mayHaveTruncated(disk, replica)).isEmpty();
-        boolean belowOther = loaded.replicas().stream().anyMatch(other -> other.isServed() && other.committedEnd() > end
-            && other.log().lastEpoch() >= replica.log().lastEpoch() && elections.after(partition, other).isEmpty());
-        return (isEmpty(replica) || replica.log().exact()) && (belowOwn || belowOther);
-    }
-
-    /**
-     * The high watermarks on disk are some seconds old. So after a crash, whatever another replica has beyond this one may have
-     * been acknowledged. That is not so if this one went on to a later epoch without it.
-     */
-    private boolean isBehindAfterCrash(Replica replica) {
-        return all.mayBeBehind(replica.broker()) && loaded.best(Replica::isServed)
-            .filter(best -> best.holdsMoreThan(replica) && !replica.wentOnWithout(best)).isPresent();
-    }
-
-    /** A follower that truncates notes its recovery point at once, but its high watermark only seconds later. */
-    private boolean mayHaveTruncated(Disk disk, Replica replica) {
-        return !disk.stoppedInOrder() && state.replicas().count() > 1 && elections.after(partition, replica).isPresent()
-            && disk.contents().offsets().recoveryPoint(loaded.name()) <= replica.log().end();
+    private boolean hasUnknownLog() {
+        return model.stream().flatMap(known -> known.replicas().stream())
+            .anyMatch(replica -> replica.log().isEmpty() && loaded.served(replica.broker()).isPresent());
     }
 
     private Replica follow(Replica replica) {

@@ -2,13 +2,13 @@ package kraftaudit.audit.rules;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.DirectoryId;
@@ -37,9 +37,6 @@ final class VotersWithoutLog {
     }
 
     private static Assessment majorityLost(Analysis analysis, QuorumAtEnd quorum, List<Integer> empty) {
-        // Every voter that still has a disk gets the recovered log, so that no node has to change its role.
-        String voters = quorum.voters().stream().filter(id -> analysis.nodes().stream().anyMatch(copy -> copy.id() == id))
-            .map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, VotersWithoutLog.class, "Do not start any node: " + lack(analysis, empty)
             + ", so the quorum has lost its majority.").as(Assessment.Role.CAUSE_OF_ALL).about(empty)
             .because("Voters with empty logs can elect a leader that knows no topic. The brokers would then give up their "
@@ -47,8 +44,7 @@ final class VotersWithoutLog {
             .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and format none."))
             .needs(Action.of(Action.Type.CHECK, empty, "Look for __cluster_metadata-0, also in metadata.log.dir. If it is there "
                 + "and only the copy lacks it, copy it and repeat the audit."))
-            .needs(Action.of(Action.Type.RECOVER_QUORUM, "If it is gone, recover the quorum from the other copies.")
-                .tool("recover", "--voters " + voters + " --plan"));
+            .needs(RepairActions.recovery(analysis, quorum.voters(), "If it is gone, recover the quorum from the other copies."));
     }
 
     /** A leader that the other voters elect without it has every committed record. */

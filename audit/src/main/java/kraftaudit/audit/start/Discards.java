@@ -20,7 +20,7 @@ final class Discards {
     private final RestartModel model;
 
     /** Why a broker would give messages up. */
-    private enum Reason { OTHER_BRANCH, HOLE, GAP, UNUSED_FOLDER, END_UNKNOWN }
+    private enum Reason { OTHER_BRANCH, HOLE, GAP, BEHIND_GAP, UNUSED_FOLDER, END_UNKNOWN }
 
     private record Group(int broker, Reason reason) {
     }
@@ -44,7 +44,9 @@ final class Discards {
     }
 
     private Reason reason(Loss loss) {
-        if (loss.kind() != Loss.Kind.LEFT_OVER) {
+        if (loss.kind() == Loss.Kind.BEHIND_GAP) {
+            return Reason.BEHIND_GAP;
+        } else if (loss.kind() != Loss.Kind.LEFT_OVER) {
             return loss.kind() == Loss.Kind.GAP ? Reason.GAP : Reason.OTHER_BRANCH;
         } else if (!folder(loss).isServed()) {
             return Reason.UNUSED_FOLDER;
@@ -57,10 +59,10 @@ final class Discards {
         String names = BrokerRows.names(folders);
         String what = switch (reason) {
             case OTHER_BRANCH -> "it would discard " + count(folders) + " of " + names + ", which the new leader lacks";
-            case HOLE -> "it would cut " + Names.some(folders.stream().map(one -> one.partition() + " at offset " + one.log()
-                .end()))
+            case HOLE -> "it would cut " + Names.some(folders.stream()
+                .map(one -> one.partition() + " at offset " + one.log().end()))
                 + ", where the log has a hole, and discard the batches behind it";
-            case GAP -> (folders.size() == 1 ? "its log of " : "its logs of ") + names
+            case GAP, BEHIND_GAP -> (folders.size() == 1 ? "its log of " : "its logs of ") + names
                 + Names.verb(folders.size(), "has a gap", "have gaps") + " between two segments, which Kafka does not notice";
             case UNUSED_FOLDER -> "it does not use " + Names.some(folders.stream().map(Replica::place))
                 + " and may delete what is there, although no replica has all these messages";
@@ -70,7 +72,7 @@ final class Discards {
         boolean committed = reason == Reason.OTHER_BRANCH && losses.stream()
             .anyMatch(loss -> !loss.records().below(folder(loss).committedEnd()).isEmpty() && folder(loss).discard()
                 .map(Replica.Discard::losesCommitted).orElse(true));
-        String rule = reason == Reason.HOLE || reason == Reason.GAP ? "N08" : CrashChecks.RULE;
+        String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
         String why = "From broker " + node.id() + ", the plan saves " + OffsetWords.some(offsets) + ".";
         if (reason == Reason.GAP) {

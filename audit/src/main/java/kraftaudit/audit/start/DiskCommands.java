@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.reader.node.Disk;
@@ -17,15 +18,17 @@ import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.crash.Step;
 
 /**
- * The task for one log directory of a stopped node. It checks that it is the directory that was copied, and does nothing a second
- * time. What it replaces goes to a new folder in {@code $OLD}.
+ * The edits of one log directory of a stopped node. The plan gives them to the repair program. The JSON of {@code partitions}
+ * also has them as a block of shell, because programs rely on that field to run without the plan's folder.
  */
 final class DiskCommands {
     private final BrokerCopy node;
     private final Disk disk;
     private final List<String> checks = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
+    private final List<String> edits = new ArrayList<>();
     private final List<Step> effects = new ArrayList<>();
+    private String newIdentity = "";
 
     DiskCommands(BrokerCopy node, Disk disk) {
         this.node = node;
@@ -47,6 +50,7 @@ final class DiskCommands {
     }
 
     DiskCommands moveOut(String name) {
+        edits.add(Task.call("aside", name));
         String into = "\"$keep\"/";
         if (name.contains("/")) {
             into += Quote.shell(name.substring(0, name.lastIndexOf('/'))) + "/";
@@ -58,6 +62,7 @@ final class DiskCommands {
 
     /** The folder may have taken messages since it was copied. */
     DiskCommands moveEmptyOut(String folder) {
+        edits.add(Task.call("empty", folder));
         checks.add(Task.call("must_be_empty", folder));
         return moveOut(folder);
     }
@@ -65,11 +70,15 @@ final class DiskCommands {
     /** Kafka's own error tells people to delete one of two folders, so the other may be the last by now. */
     DiskCommands moveDoubleOut(String folder, Replica kept) {
         path(kept.disk().orElseThrow()).map(other -> other + "/" + kept.folderName())
-            .ifPresent(other -> checks.add("[ -d " + Quote.shell(other) + " ] || no " + Quote.shell(other + " is gone")));
+            .ifPresent(other -> {
+                edits.add(Task.call("present", other));
+                checks.add("[ -d " + Quote.shell(other) + " ] || no " + Quote.shell(other + " is gone"));
+            });
         return moveOut(folder);
     }
 
     DiskCommands checkLogStart(Replica renamed) {
+        edits.add(Task.call("starts", renamed.partition(), renamed.log().start()));
         checks.add(Task.call("must_start_at", renamed.partition(), renamed.log().start()));
         return this;
     }
@@ -79,24 +88,35 @@ final class DiskCommands {
     }
 
     DiskCommands copyOut(String name) {
+        edits.add(Task.call("copy", name));
         lines.add("run cp -Rp " + here(name) + " \"$keep\"/");
         return this;
     }
 
     DiskCommands moveIndexesOut(String folder) {
+        edits.add(Task.call("indexes", folder));
         lines.add(Task.call("move_indexes", folder));
         return this;
     }
 
     DiskCommands rename(String from, String to) {
+        edits.add(Task.call("rename", from, to));
         lines.add("[ ! -e " + here(to) + " ] || no " + Quote.shell(to + " exists"));
         lines.add("run mv " + here(from) + " " + here(to));
         return this;
     }
 
-    /** Writes a file that does not exist. */
+    /** The program replaces a file in one move, so it does not take the former one away first. */
     DiskCommands write(String name, List<String> content) {
+        edits.removeIf(Task.call("aside", name)::equals);
+        edits.add(Task.call("write", name, content.size()) + Task.call("", content.toArray()));
         lines.add("run " + Task.call("write_file", Stream.concat(Stream.of(name), content.stream()).toArray()));
+        return this;
+    }
+
+    /** Lets a second run, and the verification, find the directory by the meta.properties that it is given. */
+    DiskCommands becoming(String clusterId, String directoryId) {
+        newIdentity = Task.identity(node.node(), node.id(), clusterId, directoryId, disk);
         return this;
     }
 
@@ -115,12 +135,11 @@ final class DiskCommands {
         String mark = Integer.toHexString((String.join("\n", lines) + Task.enter(node.node(), disk) + node.metadataEnd())
             .hashCode());
         Task.Done done = new Task.Done(node.id(), "node" + node.id() + "-" + mark);
-        List<String> all = new ArrayList<>(List.of(Task.enter(node.node(), disk), Task.call("begin", done.name()),
-            "must_be_stopped"));
-        all.addAll(checks);
-        all.add("open_keep");
-        all.addAll(lines);
-        all.add("finish");
-        return new Task(all, Optional.of(done), effects, List.of());
+        String enter = Task.enter(node.node(), disk);
+        List<String> pasted = Stream.of(List.of(enter, Task.call("begin", done.name()), "must_be_stopped"), checks,
+            List.of("open_keep"), lines, List.of(Task.call("note_done", done.name()))).flatMap(List::stream).toList();
+        String change = Task.program(done.name(), node.node(), disk, "change \\\n    " + String.join(" \\\n    ", edits));
+        return new Task(List.of(enter + newIdentity, change)).leaving(done).causing(effects).with(FixProgram.jar())
+            .pastedAs(pasted);
     }
 }

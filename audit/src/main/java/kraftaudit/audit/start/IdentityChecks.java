@@ -210,6 +210,7 @@ final class IdentityChecks {
         List<String> lines = lines(disk, clusterId().get());
         DiskCommands commands = new DiskCommands(node, disk);
         return (exists ? commands.moveOut(FILE) : commands).write(FILE, lines)
+            .becoming(clusterId().get(), directoryId(disk).orElse(""))
             .repair(first + ". Write meta.properties with " + English.and(lines));
     }
 

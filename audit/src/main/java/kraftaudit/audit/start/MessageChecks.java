@@ -15,7 +15,6 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
 import kraftaudit.audit.release.Behaviour;
-import kraftaudit.audit.repair.FolderLogs;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
@@ -147,7 +146,7 @@ final class MessageChecks {
     }
 
     private Optional<ReplicaLog> log(Replica replica) {
-        return new FolderLogs(analysis, rows.outlook(replica)).of(replica, analysis.replicas().mayBeBehind(node.id()));
+        return analysis.replicas().log(rows.outlook(replica), replica);
     }
 
     private void takeBack(DiskCommands commands, Replica spare) {

@@ -35,6 +35,7 @@ final class MissingMessages {
     private final Map<String, Offsets> committed = new LinkedHashMap<>();
     private final Map<String, Offsets> ifCrashed = new LinkedHashMap<>();
     private final Map<String, Offsets> inGaps = new LinkedHashMap<>();
+    private final Map<String, Offsets> skipped = new LinkedHashMap<>();
     /** For each partition, the folder with the highest high watermark. */
     private final Map<String, Replica> witnesses = new HashMap<>();
     private final Map<String, Long> openTransactions = new LinkedHashMap<>();
@@ -57,6 +58,8 @@ final class MissingMessages {
                 "committed messages of %s are missing, unless the broker was copied while it ran"),
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,
                 "messages that may have been acknowledged are missing from the middle of %s on every replica"),
+            missing.problem(missing.skipped, Urgency.UNCERTAIN,
+                "consumers may have skipped messages of %s, which a replica in sync lacks in the middle of its log"),
             missing.transactions()).flatMap(Optional::stream).toList();
     }
 
@@ -82,6 +85,11 @@ final class MissingMessages {
         if (!gaps.isEmpty()) {
             inGaps.put(partition.name(), gaps);
         }
+        Offsets passed = partition.replicas().stream().filter(replica -> partition.leadership().isr().contains(replica.broker()))
+            .map(replica -> passedOver(replica.log().orElseThrow(), onDisks)).reduce(Offsets.NONE, Offsets::plus);
+        if (!passed.isEmpty()) {
+            skipped.put(partition.name(), passed);
+        }
         if (partition.replicas().stream().noneMatch(partition::vouches) && !log.folder().isEmpty()
             && !model.cluster().running().contains(best.broker())) {
             Replica folder = model.folder(partition.name(), best.broker(), log.folder());
@@ -89,6 +97,12 @@ final class MissingMessages {
                 .flatMap(recovered -> recovered.openTransactions().stream().findFirst())
                 .ifPresent(offset -> openTransactions.put(partition.name(), offset));
         }
+    }
+
+    /** The records in the gaps of a log that has gone on in a later epoch, and so may have been served as it is. */
+    private static Offsets passedOver(ReplicaLog log, Offsets onDisks) {
+        return new Offsets(onDisks.sharedWith(log.gaps()).stretches().stream()
+            .filter(stretch -> stretch.epoch() < log.lastEpoch()).toList());
     }
 
     /** One live copy can end below its own high watermark. Several nodes that end at the same moment were not live. */
@@ -114,7 +128,7 @@ final class MissingMessages {
             .shownBy(folders.stream().map(Replica::place).toList())
             .because(names.size() <= NAMED ? List.of() : List.of("Missing: " + OffsetWords.some(losses) + "."))
             .because(OffsetWords.meaning(names));
-        if (losses != inGaps) {
+        if (losses == committed || losses == ifCrashed) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
                 + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
                 .needs(Action.of(Action.Type.CHECK, "If a backup or another disk has more of " + Names.some(names.stream())

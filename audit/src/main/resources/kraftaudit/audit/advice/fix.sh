@@ -4,7 +4,8 @@
 #     sh fix.sh --dry-run STEP     checks everything, and prints what it would change
 #     sh fix.sh STEP               does it
 #
-# It deletes nothing. It changes only the log directories that were audited, and changes none of them twice.
+# It deletes nothing. Log directories are changed by fix.jar, which needs Java 17, and only if they are those that were audited.
+# A step that was interrupted can be run again.
 # It reads these variables:
 #
 #     OLD      a folder for what is moved aside: outside the log directories, and best on the same disk
@@ -39,7 +40,7 @@ parts() {
   [ -n "$here" ] || no 'no log directory of this step is here. Run it on a node that the step names, with CONFIG set to its server.properties'
 }
 
-DRY_RUN=
+DRY_RUN= VERIFY=
 if [ "${1:-}" = --dry-run ]; then DRY_RUN=yes; shift; fi
 [ $# -eq 1 ] || set -- ''
 CONFIG_AS_GIVEN=${CONFIG:-}

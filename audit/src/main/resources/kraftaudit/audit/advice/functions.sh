@@ -56,11 +56,17 @@ is_directory() {
   fi
 }
 
-# enter NODE CLUSTER_ID DIRECTORY_ID PATH changes to the log directory that was copied, if it is on this machine.
-enter() {
-  found=$({ echo "$4"; echo "${DATA:-}"; [ -z "$3" ] || configured_directories; } | while IFS= read -r dir; do
+# locate NODE CLUSTER_ID DIRECTORY_ID PATH prints the log directory that was copied, if it is on this machine.
+locate() {
+  { echo "$4"; echo "${DATA:-}"; [ -z "$3" ] || configured_directories; } | while IFS= read -r dir; do
     if is_directory "$dir" "$1" "$2" "$3"; then echo "$dir"; break; fi
-  done)
+  done
+}
+
+# enter takes the same arguments, and changes to that directory. Four more give the identity that the step will write.
+enter() {
+  found=$(locate "$@")
+  if [ -z "$found" ] && [ $# -gt 4 ]; then shift 4; found=$(locate "$@"); fi
   [ -n "$found" ] || [ -z "${FIX:-}" ] || exit 3
   [ -n "$found" ] || no 'another log directory'
   cd "$found"
@@ -88,11 +94,10 @@ old_must_be_outside() {
   done
 }
 
-# begin NAME makes the folder $keep in $OLD for everything that is moved aside. No change is made twice.
+# begin NAME names the folder $keep in $OLD for everything that a pasted block moves aside. No change is made twice.
 begin() {
   old_must_be_outside .
   keep=$OLD/$1
-  if [ -e "$keep.done" ] && [ -n "${FIX:-}" ]; then echo "$PWD: done before"; exit 0; fi
   [ ! -e "$keep.done" ] || no 'done before'
   [ ! -e "$keep" ] || no "this was begun before and did not finish; what it moved is in $keep"
 }
@@ -102,9 +107,9 @@ open_keep() {
   run mkdir -m 700 "$keep"
 }
 
-finish() {
-  run touch "$keep.done"
-  [ -z "${FIX:-}" ] || [ -n "${DRY_RUN:-}" ] || echo "$PWD: done. What was saved or moved aside is in $keep"
+# A recovery starts a broker only if these notes show that its folders were saved or repaired.
+note_done() {
+  [ -n "${DRY_RUN:-}" ] || { mkdir -p "$OLD"; touch "$OLD/$1.done"; }
 }
 
 must_be_empty() {
@@ -141,7 +146,19 @@ program() {
   [ -r "${FIX:?}/fix.jar" ] || no "$FIX/fix.jar is missing: copy the whole folder of the plan"
   mode=real
   [ -z "${DRY_RUN:-}" ] || mode=dry
-  "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix "$mode" "$PWD" "${OLD:-}" "$@"
+  [ -z "${VERIFY:-}" ] || mode=verify
+  LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix \
+    "$mode" "$PWD" "${OLD:-}" "$@"
+}
+
+# all_verified NAME... reads what the nodes printed when they verified their parts. Each name begins with its node.
+all_verified() {
+  said=$(tr -d '\r')
+  missing=$(for name in "$@"; do
+    case $said in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
+  done | uniq | sed 's/node/ /' | tr -d '\n')
+  [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes:$missing"
+  echo 'The repair is complete; start the nodes.'
 }
 
 # The path of one of Kafka's scripts. Confluent's have no ending.

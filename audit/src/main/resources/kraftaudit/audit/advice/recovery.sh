@@ -22,7 +22,8 @@ must_be_own_directory() {
 
 must_be_new_directory() {
   configured_directories | grep -qxF -e "${DATA%/}" -e "${DATA%/}/" || no "$CONFIG does not name $DATA"
-  [ ! -e "$DATA" ] || [ -z "$(ls -A "$DATA/" 2>&1 | grep -vx lost+found)" ] || no "$DATA is not empty"
+  [ -e "$DATA" ] && ! is_begun || return 0
+  [ -z "$(ls -A "$DATA/" 2>&1 | grep -vx -e lost+found -e .lock)" ] || no "$DATA is not empty"
 }
 
 # The processes that were started with $CONFIG.
@@ -84,17 +85,30 @@ note_segments() {
   segment_lengths >"$keep.segments"
 }
 
-# move_old_log OWNED moves the metadata log to $keep/before. OWNED is a file of Kafka's user.
-move_old_log() {
-  [ ! -e "$keep" ] || no "this was begun before and did not finish; what it moved is in $keep"
-  owner=$(id -u)
-  [ ! -e "$1" ] || owner=$(ls -ndL "$1" | awk '{ print $3 }')
-  open_keep
-  run mkdir "$keep/before"
-  run chown "$owner" "$keep"
-  run ln -s "$DATA" "$keep/from"
-  [ ! -e "$log" ] || run mv "$log" "$keep/before/"
-  run touch "$keep/moved"
+# change DIRECTORY FOLDER EDIT... has the repair program edit a log directory. What it replaces goes to FOLDER, which is in $OLD.
+change() (
+  cd "$1"
+  into=${2#"$OLD"/}
+  shift 2
+  program "$into" "$node" '' '' change "$@"
+)
+
+# Whether the program has begun to replace the metadata log. The log then no longer looks as it did in the copy.
+is_begun() {
+  [ -e "$keep/before" ] || grep -qsF "$keep/before/" "$log/0-REPAIR-IN-PROGRESS.log" || [ -e "$keep/identity" ]
+}
+
+# replace_log NEW_LOG [EDIT...] moves the metadata log to $keep/before. An empty NEW_LOG leaves the node without one.
+replace_log() {
+  checked=$(DRY_RUN=yes; change "$DATA" "$keep/before" log "$@")
+  if [ -n "$DRY_RUN" ]; then echo "$checked"; return; fi
+  if [ ! -L "$keep/from" ]; then
+    [ -d "$keep" ] || open_keep
+    chown "$(ls -ndL "$DATA" | awk '{ print $3 }')" "$keep" 2>/dev/null || :
+    ln -s "$DATA" "$keep/from"
+  fi
+  [ $# -eq 1 ] || touch "$keep/identity"
+  change "$DATA" "$keep/before" log "$@" >/dev/null
 }
 
 # must_have_new_log BYTES
@@ -109,28 +123,22 @@ must_be_disk() {
 }
 
 log_must_have_length() {
-  [ "$(cat "$log"/*.log 2>/dev/null | wc -c)" -eq "$1" ] ||
+  is_begun || [ "$(cat "$log"/*.log 2>/dev/null | wc -c)" -eq "$1" ] ||
     no 'the metadata log has changed since it was copied: copy the node again, and run recover again'
 }
 
 skip_if_placed() {
-  if [ -e "$keep/done" ]; then echo "node $node: done before"; exit 0; fi
+  if [ -e "$keep/done" ] && [ "$(known_epoch)" -ge "$new_epoch" ]; then echo "node $node: done before"; exit 0; fi
 }
 
 # place_log [with-identity] gives a voter the new metadata log, and a new meta.properties if it needs one.
 place_log() {
-  run mkdir -p "$DATA"
-  if [ -e "$DATA/meta.properties" ]; then move_old_log "$DATA/meta.properties"; else move_old_log "$DATA"; fi
-  umask 077
-  run mkdir "$DATA/unfinished"
-  run cp "$new"/__cluster_metadata-0/* "$DATA/unfinished/"
-  run chown -R "$owner" "$DATA/unfinished"
-  run mv "$DATA/unfinished" "$log"
-  if [ $# -gt 0 ]; then
-    [ ! -e "$DATA/meta.properties" ] || run mv "$DATA/meta.properties" "$keep/before/"
-    run touch "$keep/identity"
-    run cp "$new/meta.properties" "$DATA/"
-    run chown "$owner" "$DATA/meta.properties"
+  if [ ! -d "$DATA" ] && [ -n "$DRY_RUN" ]; then echo "would create $DATA, with the new metadata log"; return; fi
+  mkdir -p "$DATA"
+  if [ $# -eq 0 ]; then
+    replace_log "$new/__cluster_metadata-0"
+  else
+    replace_log "$new/__cluster_metadata-0" put meta.properties "$new/meta.properties"
   fi
 }
 
@@ -142,8 +150,8 @@ mark_done() {
 # Without a log, $DATA may be the wrong one of several log directories. The settings say which one Kafka uses.
 set_log_aside() {
   must_be_own_directory
-  [ -d "$log" ] || [ "$(configured_directories | grep . | head -n 1)" -ef "$DATA" ] || no "the metadata log is not in $DATA"
-  move_old_log "$DATA/meta.properties"
+  [ -d "$log" ] || is_begun || [ "$(configured_directories | grep . | head -n 1)" -ef "$DATA" ] || no "the metadata log is not in $DATA"
+  replace_log ''
 }
 
 # format_if_empty [OPTION] prepares a node that has lost its disk.
@@ -152,8 +160,8 @@ format_if_empty() {
   must_be_new_directory
   run "$(kafka_script storage)" format --cluster-id="$cluster" --ignore-formatted --config "$CONFIG" "$@"
   [ -z "$DRY_RUN" ] || { echo "would then start node $node"; exit 0; }
-  move_old_log "$DATA/meta.properties"
-  run touch "$keep/identity"
+  replace_log ''
+  touch "$keep/identity"
   mark_done
 }
 
@@ -179,6 +187,7 @@ must_have_done() {
 }
 
 must_know_new_quorum() {
+  [ ! -e "$log/0-REPAIR-IN-PROGRESS.log" ] || [ -n "$DRY_RUN" ] || no 'the step that replaces the metadata log did not finish'
   [ -n "$DRY_RUN" ] || [ "$(known_epoch)" -ge "$new_epoch" ] || no 'this is still the old metadata log'
 }
 
@@ -261,12 +270,12 @@ rename_stray() {
   live=$(folders_named "$name")
   if [ -n "$live" ] && is_wanted "$live"; then echo "LEFT ASIDE: $1, because $live has its name"; return; fi
   [ "$rivals" = "$1" ] || no "move all but the right one of these out of the log directories: $rivals"
-  [ -z "$live" ] || (cd "${1%/*}" && must_start_at "$name" 0)
-  [ -z "$live" ] || run mv "$live" "${live%/*}/$short.$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')-stray"
-  run mkdir -p "$keep.indexes/${1##*/}"
-  run find "$1" '(' -name '*.index' -o -name '*.timeindex' ')' -exec mv {} "$keep.indexes/${1##*/}/" ';'
-  run mv "$1" "${1%/*}/$name"
-  [ -n "$DRY_RUN" ] || echo "renamed $name"
+  if [ -n "$live" ]; then
+    (cd "${1%/*}" && must_start_at "$name" 0)
+    change "${live%/*}" "$keep.indexes" rename "$name" "$short.$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')-stray"
+    if [ -n "$DRY_RUN" ]; then echo "would then rename $1 to $name"; return; fi
+  fi
+  change "${1%/*}" "$keep.indexes" indexes "${1##*/}" rename "${1##*/}" "$name"
 }
 
 # The old metadata knows neither the leader epochs nor the producer ids of newer messages. Replicas would discard those messages
@@ -286,23 +295,28 @@ must_have_no_new_messages() {
 
 # Swaps the old metadata log back. $keep goes last, so that a node cannot be started halfway.
 put_back() {
-  [ -e "$keep" ] || [ "$(known_epoch)" -ge "$new_epoch" ] || { echo "node $node was not changed"; return; }
+  [ -e "$keep" ] || [ "$(known_epoch)" -ge "$new_epoch" ] || grep -qsF "$keep-undone." "$log/0-REPAIR-IN-PROGRESS.log" ||
+    { echo "node $node was not changed"; return; }
   [ ! -e "$keep" ] || [ "$keep/from" -ef "$DATA" ] || no "$keep did not come from $DATA"
-  [ ! -e "$keep/going-back" ] || no "this was begun before and did not finish; see $keep"
+  [ ! -e "$keep" ] || [ -e "$keep/done" ] || no 'the step that replaces the metadata log did not finish: run it again first'
   if [ -n "$DRY_RUN" ]; then echo "would put the old metadata log of node $node back"; return; fi
-  mkdir -p "$OLD"
-  after=$(mktemp -d "$keep-undone.XXXXXX")
-  [ ! -e "$keep" ] || touch "$keep/going-back"
-  set -- __cluster_metadata-0 unfinished
-  [ ! -e "$keep/identity" ] || set -- "$@" meta.properties
-  for file in "$@"; do
-    [ ! -e "$DATA/$file" ] || mv "$DATA/$file" "$after/"
-    [ ! -e "$keep/before/$file" ] || mv "$keep/before/$file" "$DATA/"
-  done
+  round=1
+  while [ -e "$keep-undone.$round/finished" ]; do round=$((round + 1)); done
+  after=$keep-undone.$round
+  former=$keep/before/__cluster_metadata-0
   # A broker that was still running when the new quorum began has its epoch in the old log too.
-  [ "$(known_epoch)" -lt "$new_epoch" ] || mv "$log" "$after/older-log"
+  [ -d "$former" ] && [ "$(log=$former; known_epoch)" -lt "$new_epoch" ] || former=
+  if [ -e "$keep/before/meta.properties" ]; then
+    set -- put meta.properties "$keep/before/meta.properties"
+  elif [ -e "$keep/identity" ]; then
+    set -- aside meta.properties
+  else
+    set --
+  fi
+  change "$DATA" "$after" log "$former" "$@" >/dev/null
   [ ! -e "$keep.segments" ] || mv "$keep.segments" "$after/segments"
   [ ! -e "$keep" ] || mv "$keep" "$after/kept"
+  touch "$after/finished"
   echo "node $node: done. The recovered metadata log is in $after"
 }
 

@@ -152,7 +152,7 @@ class CrashTest {
             String partition = capture.triage().diagnoses().get(0).partitions().stream().filter(name -> name.startsWith("long."))
                 .findFirst().orElseThrow();
             assertTrue(partition.length() > 240 && capture.triage().script().orElseThrow()
-                .contains("-stray ./" + partition + "\n"));
+                .contains("-stray " + partition + " "));
         }
     }
 

@@ -28,6 +28,7 @@ class FixScriptTest {
     private static final String BLOCK = "4";
     private static final String SAVE = "5";
     private static final String INSTALL = "6";
+    private static final String VERIFY = "7";
     private static final String LOG = "data/__cluster_metadata-0";
 
     @TempDir
@@ -49,7 +50,10 @@ class FixScriptTest {
             && halfway.contains("Give the controller the last records"),
             halfway);
         fix(2, INSTALL);
+        assertTrue(fix(3, VERIFY).contains("STOPPED: node 3 has not got all of the repair"));
+        assertTrue(verdict().contains("do not start yet. The repair was not verified on these nodes: 3"));
         fix(3, INSTALL);
+        assertTrue(verdict().contains("The repair is complete; start the nodes."));
         assertTrue(fix(3, INSTALL).contains("done before") && fix(3, BLOCK).contains("done before"));
         assertArrayEquals(log(1), log(2));
         assertArrayEquals(log(1), log(3));
@@ -92,6 +96,11 @@ class FixScriptTest {
         assertFalse(Files.exists(folder.resolve("old")) || Files.exists(block(3)));
     }
 
+    private String verdict() throws Exception {
+        Files.writeString(folder.resolve("verified.txt"), fix(1, VERIFY) + fix(2, VERIFY) + fix(3, VERIFY));
+        return fix(1, "verify-" + VERIFY + " < verified.txt");
+    }
+
     private void blockAll() throws Exception {
         for (int node = 1; node <= 3; node++) {
             String said = fix(node, BLOCK);
@@ -115,7 +124,7 @@ class FixScriptTest {
     }
 
     private String fix(int node, String arguments) throws Exception {
-        ProcessBuilder shell = new ProcessBuilder(("sh fix/fix.sh " + arguments).split(" ")).directory(folder.toFile())
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "sh fix/fix.sh " + arguments).directory(folder.toFile())
             .redirectErrorStream(true);
         shell.environment().put("DATA", folder.resolve("nodes/node" + node + "/data").toString());
         shell.environment().put("OLD", folder.resolve("old").toString());

@@ -40,7 +40,7 @@ final class RecoverCommandTest {
         assertEquals(0, ran.code(), ran.err());
         assertTrue(ran.flat().contains("No metadata that was committed before the copies were taken is lost."), ran.out());
         try (Stream<Path> written = Files.list(output)) {
-            assertEquals(List.of("PLAN.md", "fix.sh", "manifest.json", "node1", "node2", "topic-names"),
+            assertEquals(List.of("PLAN.md", "fix.jar", "fix.sh", "manifest.json", "node1", "node2", "topic-names"),
                 written.map(p -> p.getFileName().toString())
                 .sorted().toList());
         }
@@ -51,7 +51,7 @@ final class RecoverCommandTest {
     void anEmptyFolderWillDo() throws Exception {
         Ran ran = Ran.run("recover", "--voters", "1", "--output", folder.toString(), SAMPLE);
         assertEquals(0, ran.code(), ran.err());
-        assertEquals(List.of("PLAN.md", "fix.sh", "manifest.json", "node1", "topic-names"), entries());
+        assertEquals(List.of("PLAN.md", "fix.jar", "fix.sh", "manifest.json", "node1", "topic-names"), entries());
     }
 
     @Test

@@ -127,7 +127,9 @@ class SecondDefectTest {
         Samples.copy(folder.resolve("node11/data/invoices-0"), folder.resolve("node13/metadata/invoices-0"));
         has(Ran.run("partitions", "--stopped", "--topic", "invoices", folder.toString()).flat(), "broker 13 UNUSED",
             "Let only the complete replicas");
-        assertEquals(List.of(12), repair(folder).batch().elections().get("invoices-0").isr());
+        JsonNode diagnosis = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", folder.toString()).out())
+            .get("diagnoses").get(0);
+        has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "A start can destroy", "invoices-0");
     }
 
     @Test

@@ -36,6 +36,7 @@ final class Operator {
     private final Random random;
     /** Whether the product gets only the archives of {@code collect}, and not the directories. */
     private final boolean collects;
+    private final Pod pod;
     private final List<String> done = new ArrayList<>();
     private Path capture;
     private List<String> options = List.of();
@@ -47,6 +48,7 @@ final class Operator {
         this.random = random;
         this.capture = capture;
         collects = random.nextBoolean();
+        pod = new Pod(machines);
     }
 
     static JsonNode ask(String... arguments) throws IOException {
@@ -150,6 +152,7 @@ final class Operator {
             case "START", "START_LAST" -> start(nodes);
             case "WAIT" -> Clients.await("the quorum has a leader",
                 () -> clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId() >= 0);
+            case "VERIFY" -> verify(nodes, step.get("commands"));
             case "CHECK" -> {
                 Matcher again = PRODUCT.matcher(step.get("commands").path(0).asText());
                 if (again.matches() && again.group(1).equals("plan")) {
@@ -166,6 +169,28 @@ final class Operator {
         return true;
     }
 
+    private void verify(List<Integer> nodes, JsonNode commands) throws Exception {
+        String verdict = commands.get(1).asText();
+        assertTrue(machines.run(nodes.get(0), "touch verified.txt; " + verdict + " || :").contains("do not start yet"));
+        for (int node : nodes) {
+            repair(node, commands.get(0).asText());
+        }
+        assertTrue(machines.run(nodes.get(0), verdict + " && rm verified.txt").contains("The repair is complete"));
+    }
+
+    /** Runs a command of the plan. An operator who has only the archives runs it in a container. */
+    private void repair(int node, String command) throws Exception {
+        String filled = command.replace("/path/outside/log-dirs", machines.old().toString());
+        machines.run(node, collects ? pod.around(node, filled) : filled);
+    }
+
+    /** Kills the repair program in the middle of a step. */
+    private void interrupt(int node, String command) throws Exception {
+        done.add("KILLED");
+        String filled = command.replace("/path/outside/log-dirs", machines.old().toString());
+        machines.run(node, pod.killedAtFirstWrite(node, filled));
+    }
+
     /** The operator can see which nodes are down. */
     private void nameStoppedNodes() throws IOException {
         List<String> stopped = new ArrayList<>();
@@ -177,14 +202,14 @@ final class Operator {
         options = List.of("--stopped=" + String.join(",", stopped));
     }
 
-    /** In an order of the seed's choice, and far enough apart for that order to count. */
+    /** In an order of the seed's choice, and far enough apart for that order to count. Containers start all at once. */
     void start(List<Integer> nodes) throws Exception {
         List<Integer> order = new ArrayList<>(nodes);
         Collections.shuffle(order, random);
         for (int node : order) {
             if (!machines.isRunning(node)) {
                 machines.start(node);
-                Thread.sleep(random.nextInt(5000));
+                Thread.sleep(collects ? 0 : random.nextInt(5000));
             }
         }
     }
@@ -202,8 +227,14 @@ final class Operator {
                 done.add("INTERRUPTED");
                 machines.startInVain(nodes.get(0), MetadataRepair.BLOCK.replace(".log", ""));
             }
-            for (int node : nodes.isEmpty() ? machines.layout().nodes().subList(0, 1) : nodes) {
-                machines.run(node, command.replace("/path/outside/log-dirs", machines.old().toString()));
+            if (action.equals("REPAIR_METADATA") && collects && random.nextBoolean()) {
+                interrupt(nodes.get(nodes.size() - 1), command);
+            }
+            if (nodes.isEmpty()) {
+                machines.run(machines.layout().nodes().get(0), command);
+            }
+            for (int node : nodes) {
+                repair(node, command);
             }
         }
     }

@@ -77,7 +77,7 @@ final class PlanStepsTest {
     private Map<String, Integer> files(String below) throws IOException {
         Map<String, Integer> hashes = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder.resolve(below))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(path -> Files.isRegularFile(path) && !path.endsWith(".lock")).toList()) {
                 hashes.put(folder.resolve(below).relativize(file).toString(), Arrays.hashCode(Files.readAllBytes(file)));
             }
         }

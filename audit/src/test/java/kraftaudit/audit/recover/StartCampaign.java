@@ -158,22 +158,6 @@ final class StartCampaign {
         }
     }
 
-    /** This repair involves several brokers, so only the plan has its commands. */
-    private void replaceReplicas() throws Exception {
-        Path script = work.resolveSibling("fix");
-        JsonNode plan = new ObjectMapper().readTree(product("partitions", "--format=json", "--output=" + script, work.toString()))
-            .path("plan");
-        for (JsonNode step : plan) {
-            if (step.path("action").asText().endsWith("_REPLICAS")) {
-                for (JsonNode node : step.path("nodes")) {
-                    RealCluster.Result done = cluster.tryToRun(node.asInt(), "OLD=" + work.resolveSibling("old-replicas") + " sh "
-                        + script.resolve("fix.sh") + " " + step.path("number").asInt());
-                    check(done.code() == 0, "followed: " + step.path("text").asText() + (done.code() == 0 ? "" : done.output()));
-                }
-            }
-        }
-    }
-
     private Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + cluster.port(10)));
     }
@@ -210,7 +194,7 @@ final class StartCampaign {
         Disturbances.OF_FOLDERS.forEach(way -> topics.put(way.name(), way.replicas()));
         Stream.concat(Disturbances.OF_FOLDERS.stream(), Disturbances.FATAL.stream()).filter(Way::fixable)
             .forEach(way -> topics.put("fixed-" + way.name(), way.replicas()));
-        topics.putAll(Map.of("rescued", Disturbances.LAST_LEADER, "fixed-identity", List.of(11), "fixed-tiny", List.of(10),
+        topics.putAll(Map.of("emptied", Disturbances.LAST_LEADER, "fixed-identity", List.of(11), "fixed-tiny", List.of(10),
             "fixed-torn", List.of(13), "fixed-disk", List.of(14)));
         Map<Integer, String> roles = new TreeMap<>(Map.of(1, "controller"));
         IntStream.range(10, upgrades ? GHOST + 1 : GHOST).forEach(id -> roles.put(id, "broker"));
@@ -291,17 +275,16 @@ final class StartCampaign {
                 new TopicPartition("unclean-idle", 0))).all().get();
         }
         produce(List.of("recreated", "unclean"));
-        for (String topic : List.of("advised", "rescued")) {
+        for (String topic : List.of("advised", "emptied")) {
             acknowledged.put(topic, List.copyOf(Prediction.messages(work.resolve("node12"), topic + "-0").values()));
         }
         follow(10, ask("--topic=advised").path("offline"));
-        Disturbances.apply(cluster, 13, "rescued", "rm -r $F");
+        Disturbances.apply(cluster, 13, "emptied", "rm -r $F");
         Disturbances.apply(cluster, 13, "fixed-torn", "echo torn | tee -a more/cleaner-offset-checkpoint $F/*.log");
         for (Way way : Disturbances.OF_FOLDERS.stream().filter(Way::fixable).toList()) {
             Disturbances.apply(cluster, 13, "fixed-" + way.name(), way.commands());
         }
         fix(13, ask());
-        replaceReplicas();
         for (Way way : Disturbances.OF_FOLDERS) {
             Disturbances.apply(cluster, 13, way.name(), way.commands());
         }
@@ -331,7 +314,7 @@ final class StartCampaign {
 
     private void readable(Predicate<String> wanted) throws Exception {
         for (String topic : topics.keySet()) {
-            if (topic.matches("fixed-.*|advised|rescued") && wanted.test(topic)) {
+            if (topic.matches("fixed-.*|advised") && wanted.test(topic)) {
                 check(cluster.consume(topic).equals(acknowledged.get(topic)), "readable after retention: " + topic);
             }
         }

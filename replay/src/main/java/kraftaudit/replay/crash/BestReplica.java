@@ -25,6 +25,17 @@ public final class BestReplica {
         });
     }
 
+    /** Whether a broker's log is known to lack messages that were, or may have been, acknowledged. */
+    public static boolean isShort(Partition partition, int broker) {
+        Optional<ReplicaLog> own = partition.replica(broker).log();
+        if (own.isEmpty()) {
+            return false;
+        }
+        Offsets best = log(of(partition).orElseThrow()).records();
+        return own.get().end() < own.get().highWatermark() || Takeover.cost(partition, broker).stream()
+            .anyMatch(loss -> loss.kind() == Loss.Kind.TRUNCATED && !loss.records().sharedWith(best).isEmpty());
+    }
+
     /** The brokers whose logs have exactly the records of the best one. */
     static List<Integer> complete(Partition partition, ReplicaLog best) {
         return partition.replicas().stream().filter(replica -> replica.log().filter(log -> log.end() == best.end()

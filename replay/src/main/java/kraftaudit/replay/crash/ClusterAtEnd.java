@@ -95,6 +95,11 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
                 && (leadership.isr().contains(replica.broker()) || leadership.eligible().contains(replica.broker()));
         }
 
+        /** As after a recovery, which raises the leader epochs above those on the disks. */
+        public Partition withRaisedEpoch() {
+            return new Partition(name, topic, leadership, Integer.MAX_VALUE, replicas, leftovers);
+        }
+
         Partition with(int broker, ReplicaLog log, boolean intact) {
             return new Partition(name, topic, leadership, leaderEpoch, replicas.stream().map(replica -> replica.broker() != broker
                 ? replica : new Replica(broker, Optional.of(log), intact, replica.missedUncleanLeader())).toList(), leftovers);

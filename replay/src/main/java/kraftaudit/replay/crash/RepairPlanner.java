@@ -29,6 +29,7 @@ public final class RepairPlanner {
     private final Set<Integer> held;
     private final Progress progress;
     private final Stakes stakes;
+    private final List<Step> rescues = new ArrayList<>();
 
     private RepairPlanner(ClusterAtEnd cluster, List<Step> earlier, Set<Integer> held) {
         this.cluster = cluster;
@@ -76,8 +77,14 @@ public final class RepairPlanner {
         if (!ahead.isEmpty()) {
             return hold(Obstacle.METADATA_BEHIND, ahead.stream());
         }
-        return rescue(batch(stakes.avoidable().stream().map(Loss::partition).distinct().map(progress::partition).toList()),
-            controllers);
+        List<String> atStake = stakes.avoidable().stream().map(Loss::partition).distinct().toList();
+        atStake.forEach(name -> Gaps.of(progress.partition(name)).cuts().forEach(this::add));
+        return rescue(batch(atStake.stream().map(progress::partition).toList()), controllers);
+    }
+
+    private void add(Step rescue) {
+        rescues.add(rescue);
+        progress.apply(rescue);
     }
 
     private Stream<Node> withLog(MetadataLog log) {
@@ -142,7 +149,6 @@ public final class RepairPlanner {
 
     /** Saves what is lost even with the batch. Where several replicas hold the same records, one of them is enough. */
     private Repair rescue(RepairBatch batch, List<Integer> controllers) {
-        List<Step> rescues = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
         for (String name : progress.partitions().stream().map(Partition::name).toList()) {
             List<Loss> losses = progress.losses(progress.partition(name), batch, ALL);
@@ -152,8 +158,7 @@ public final class RepairPlanner {
             }
             for (Optional<Step> next = next(losses); next.isPresent();
                 next = next(progress.losses(progress.partition(name), batch, ALL))) {
-                rescues.add(next.get());
-                progress.apply(next.get());
+                add(next.get());
             }
             if (batch.elections().containsKey(name) && !returns(batch.elections().get(name).leader())) {
                 waiting.add(name);

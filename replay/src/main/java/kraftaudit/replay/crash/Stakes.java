@@ -3,6 +3,7 @@ package kraftaudit.replay.crash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.ClusterAtEnd.Replica;
 
@@ -29,18 +30,28 @@ public record Stakes(List<Loss> avoidable, List<Loss> unavoidable, List<Loss> un
         List<Loss> unknown = new ArrayList<>();
         for (Partition partition : progress.partitions()) {
             List<Loss> losses = progress.losses(partition, RepairBatch.NONE, any -> true);
-            Optional<Replica> best = losses.isEmpty() || cluster.isLed(partition) ? Optional.empty() : BestReplica.of(partition);
+            if (losses.isEmpty()) {
+                continue;
+            }
+            Optional<Gaps> joined = Optional.of(partition).filter(any -> !cluster.isLed(partition)).map(Gaps::of);
+            Optional<Replica> best = joined.map(Gaps::partition).flatMap(BestReplica::of);
             Offsets kept = best.flatMap(Replica::log).map(ReplicaLog::records).orElse(Offsets.NONE);
             List<Loss> needless = losses.stream()
                 .filter(loss -> loss.kind() != Loss.Kind.GAP && !loss.records().sharedWith(kept).isEmpty())
                 .filter(loss -> loss.leader() != Leadership.NONE && partition.replica(loss.leader()).log().isPresent()).toList();
             avoidable.addAll(needless);
-            List<Loss> rest = needless.isEmpty() ? losses : Takeover.cost(partition, best.orElseThrow().broker());
+            List<Loss> rest = needless.isEmpty() ? losses : underBest(joined.orElseThrow(), best.orElseThrow());
             rest.stream().filter(loss -> !loss.isDoubt()).forEach(unavoidable::add);
             losses.stream().filter(Loss::isDoubt).forEach(unknown::add);
             rest.stream().filter(loss -> loss.isDoubt() && !losses.contains(loss)).forEach(unknown::add);
         }
         return new Stakes(avoidable, unavoidable, unknown);
+    }
+
+    private static List<Loss> underBest(Gaps joined, Replica best) {
+        Offsets kept = best.log().orElseThrow().records();
+        return Stream.concat(joined.behind().stream().map(loss -> loss.without(kept)).filter(loss -> !loss.isEmpty()),
+            Takeover.cost(joined.partition(), best.broker()).stream()).toList();
     }
 
     public boolean isEmpty() {

@@ -85,7 +85,7 @@ final class Copies {
         boolean stoppedWhole = cluster.stoppedCleanly.contains(broker) && disk.exists;
         boolean intact = !recovering && (cluster.serves(broker) || stoppedWhole);
         ReplicaLog log = new ReplicaLog(disk.exists ? SERVED : "", disk.start, disk.end,
-            disk.log.isEmpty() ? disk.notedEpoch : disk.lastEpoch(), offsets(disk.log.values()), disk.checkpoint);
+            disk.log.isEmpty() ? disk.notedEpoch : disk.lastEpoch(), offsets(disk.log.values()), disk.checkpoint, disk.synced);
         boolean moving = cluster.serves(broker) && broker != topic.assignment.leader
             && (cluster.isLed(topic) || topic.assignment.isr.contains(broker));
         return new ClusterAtEnd.Replica(broker, history.unseen.contains(broker) || moving ? Optional.empty() : Optional.of(log),

@@ -13,6 +13,8 @@ final class Disk {
     long end;
     long highWatermark;
     long checkpoint;
+    /** A gap below this offset is from an earlier crash. */
+    long synced;
     /** The last epoch in the checkpoint file, which a leader writes before it has a batch. */
     int notedEpoch = -1;
     boolean exists = true;

@@ -197,6 +197,7 @@ final class History {
         if (from >= disk.start && oneIn(8)) {
             // An earlier segment ends short.
             disk.log.subMap(from, Math.min(disk.end - 1, from + 1 + random.nextInt(3))).clear();
+            disk.synced = oneIn(4) ? disk.end : 0;
         }
         long hole = disk.end - 2 - random.nextInt(8);
         if (hole >= disk.start && disk.log.containsKey(hole) && oneIn(6)) {

@@ -77,6 +77,23 @@ final class Judge {
         }
     }
 
+    /** Consumers must get the same messages whoever leads. Only a gap from an earlier crash may stay. */
+    Optional<String> unequal() {
+        for (Topic topic : cluster.topics) {
+            if (!cluster.isLed(topic) || topic.disks.values().stream().anyMatch(disk -> disk.synced > 0)) {
+                continue;
+            }
+            Disk leader = topic.disks.get(topic.assignment.leader);
+            Optional<Message> skipped = topic.assignment.isr.stream().filter(cluster::serves)
+                .flatMap(id -> topic.disks.get(id).log.values().stream()).filter(onDisks.get(topic)::contains)
+                .filter(message -> !leader.log.containsValue(message)).findFirst();
+            if (skipped.isPresent()) {
+                return Optional.of(topic.name + " has a leader with a gap at " + skipped.get());
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Any replica in sync can become the leader, so each of them has to have a message. */
     Optional<String> lost(Set<Message> saved) {
         for (Topic topic : cluster.topics) {

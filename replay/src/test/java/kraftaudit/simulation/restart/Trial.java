@@ -86,7 +86,7 @@ final class Trial {
         Restarting restart = new Restarting(history);
         steps.subList(0, interrupted ? cluster.random.nextInt(steps.size()) : steps.size()).forEach(restart::carryOut);
         Optional<String> fault = restart.startAll().or(() -> judge.lost(restart.saved))
-            .or(() -> interrupted ? Optional.empty() : notServed(repair));
+            .or(() -> interrupted ? Optional.empty() : notServed(repair).or(judge::unequal));
         return new Result(interrupted ? Ending.INTERRUPTED : ending(repair), fault, refused);
     }
 

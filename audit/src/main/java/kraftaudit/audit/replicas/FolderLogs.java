@@ -1,12 +1,8 @@
-package kraftaudit.audit.repair;
+package kraftaudit.audit.replicas;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.replicas.Outlook;
-import kraftaudit.audit.replicas.Replica;
-import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.Disk;
@@ -16,14 +12,14 @@ import kraftaudit.replay.crash.Offsets.Stretch;
 import kraftaudit.replay.crash.ReplicaLog;
 
 /** Which records the folders of one partition hold. */
-public final class FolderLogs {
-    private final Analysis analysis;
+final class FolderLogs {
+    private final Replicas replicas;
     private final Outlook outlook;
     /** Below this offset, compaction has removed other batches on each replica, so their epochs cannot be compared. */
     private final long cleaned;
 
-    public FolderLogs(Analysis analysis, Outlook outlook) {
-        this.analysis = analysis;
+    FolderLogs(Replicas replicas, Outlook outlook) {
+        this.replicas = replicas;
         this.outlook = outlook;
         cleaned = outlook.replicas().stream().flatMap(replica -> replica.disk().stream())
             .mapToLong(disk -> disk.contents().offsets().cleanedUpTo(outlook.name())).max().orElse(0);
@@ -34,20 +30,21 @@ public final class FolderLogs {
      *
      * @param mayHaveCrashed whether only verified batches count, unless the directory was shut down cleanly
      */
-    public Optional<ReplicaLog> of(Replica replica, boolean mayHaveCrashed) {
+    Optional<ReplicaLog> of(Replica replica, boolean mayHaveCrashed) {
         PartitionFolder folder = replica.folder().orElseThrow();
         Disk disk = replica.disk().orElseThrow();
         long highWatermark = highWatermark(replica);
         if (folder.segments().isEmpty()) {
-            return analysis.replicas().isEmptied(replica)
-                ? Optional.of(new ReplicaLog(replica.place(), 0, 0, -1, Offsets.NONE, highWatermark)) : Optional.empty();
+            return replicas.isEmptied(replica)
+                ? Optional.of(new ReplicaLog(replica.place(), 0, 0, -1, Offsets.NONE, highWatermark, 0)) : Optional.empty();
         }
         if (mayHaveCrashed && !disk.stoppedInOrder() && folder.tail().isPresent()) {
             return disk.recovered(folder).map(log -> verified(replica, log));
         }
         PartitionFolder.Extent log = folder.log();
         return !log.exact() ? Optional.empty() : Optional.of(new ReplicaLog(replica.place(), log.start(), log.end(),
-            log.hasRecords() ? log.lastEpoch() : lastNoted(folder, log.end()), noted(replica, log.end()), highWatermark));
+            log.hasRecords() ? log.lastEpoch() : lastNoted(folder, log.end()), noted(replica, log.end()), highWatermark,
+            log.end()));
     }
 
     private ReplicaLog verified(Replica replica, RecoveredLog log) {
@@ -58,7 +55,7 @@ public final class FolderLogs {
         Offsets records = noted(replica, log.verifiedFrom()).plus(blurred(offsets(log.kept()))).plus(passed).minus(gaps)
             .from(start);
         int lastEpoch = log.kept().isEmpty() ? lastNoted(folder, records.isEmpty() ? log.end() : log.end() - 1) : log.lastEpoch();
-        return new ReplicaLog(replica.place(), start, log.end(), lastEpoch, records, highWatermark(replica));
+        return new ReplicaLog(replica.place(), start, log.end(), lastEpoch, records, highWatermark(replica), log.verifiedFrom());
     }
 
     /** Compaction leaves gaps too, but only in segments that it has cleaned and synced. */
@@ -67,7 +64,7 @@ public final class FolderLogs {
     }
 
     private boolean isCompacted() {
-        return outlook.partition().filter(analysis.replicas()::mayBeCompacted).isPresent();
+        return outlook.partition().filter(replicas::mayBeCompacted).isPresent();
     }
 
     private static int lastNoted(PartitionFolder folder, long offset) {
@@ -78,7 +75,7 @@ public final class FolderLogs {
     /** The log of a running leader, which goes on in its last epoch. */
     ReplicaLog growing(Replica leader) {
         return new ReplicaLog(leader.place(), leader.log().start(), Long.MAX_VALUE, leader.log().lastEpoch(),
-            noted(leader, Long.MAX_VALUE), 0);
+            noted(leader, Long.MAX_VALUE), 0, 0);
     }
 
     Offsets behindHole(Replica replica) {
@@ -114,7 +111,6 @@ public final class FolderLogs {
         if (noted <= replica.log().end()) {
             return noted;
         }
-        Replicas replicas = analysis.replicas();
         boolean own = replicas.hasOwnHighWatermark(replicas.node(replica.broker()).orElseThrow().node(), folder)
             && outlook.partition().flatMap(partition -> replicas.elections().after(partition, replica)).isEmpty();
         return own ? noted : replica.log().end();

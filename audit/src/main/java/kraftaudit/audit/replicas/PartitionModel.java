@@ -1,15 +1,11 @@
-package kraftaudit.audit.repair;
+package kraftaudit.audit.replicas;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.replicas.Outlook;
-import kraftaudit.audit.replicas.Replica;
-import kraftaudit.audit.replicas.Replicas;
-import kraftaudit.audit.replicas.Why;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.Leftover;
@@ -25,23 +21,24 @@ import kraftaudit.replay.state.Partitions;
 final class PartitionModel {
     private static final Set<Why> SET_ASIDE = Set.of(Why.ALREADY_STRAY, Why.NOT_ASSIGNED, Why.MARKED_DELETED);
 
-    private final Analysis analysis;
     private final Replicas replicas;
     private final Outlook outlook;
     private final Entity partition;
     private final Leadership leadership;
-    private final Map<Integer, Node> nodes;
+    private final IntFunction<Node> nodes;
+    private final Predicate<Replica> missedCrashedLeader;
     private final FolderLogs logs;
     private final List<Leftover> leftovers = new ArrayList<>();
 
-    PartitionModel(Analysis analysis, Outlook outlook, Leadership leadership, Map<Integer, Node> nodes) {
-        this.analysis = analysis;
+    /** @param missedCrashedLeader whether a broker that came back from a crash has led since a folder was last written */
+    PartitionModel(Replicas replicas, Outlook outlook, IntFunction<Node> nodes, Predicate<Replica> missedCrashedLeader) {
+        this.replicas = replicas;
         this.outlook = outlook;
-        this.leadership = leadership;
         this.nodes = nodes;
-        replicas = analysis.replicas();
+        this.missedCrashedLeader = missedCrashedLeader;
         partition = outlook.partition().orElseThrow();
-        logs = new FolderLogs(analysis, outlook);
+        leadership = replicas.leadership(partition).orElseThrow();
+        logs = new FolderLogs(replicas, outlook);
     }
 
     Partition partition() {
@@ -51,19 +48,18 @@ final class PartitionModel {
                 leftovers.add(new Leftover(aside.broker(), aside.place(), logs.noted(aside, aside.log().end()), Offsets.NONE));
             }
         }
-        // A recovery raises the leader epochs above those on the disks.
-        int leaderEpoch = analysis.recovery().isPresent() || partition.partitionState().leaderEpoch() < 0 ? Integer.MAX_VALUE
+        int leaderEpoch = partition.partitionState().leaderEpoch() < 0 ? Integer.MAX_VALUE
             : partition.partitionState().leaderEpoch();
         return new Partition(outlook.name(), partition.topic().name(), leadership, leaderEpoch, assigned, leftovers);
     }
 
     private boolean isRunning(int broker) {
-        return !nodes.containsKey(broker) || nodes.get(broker).isRunning();
+        return nodes.apply(broker).isRunning();
     }
 
     private boolean isLed() {
         return leadership.leader() != Leadership.NONE && isRunning(leadership.leader())
-            && nodes.get(leadership.leader()).unfenced();
+            && nodes.apply(leadership.leader()).unfenced();
     }
 
     /** Of two folders, the plan keeps the better one. Kafka prefers a *-future folder that the metadata already names. */
@@ -78,7 +74,7 @@ final class PartitionModel {
         if (isRunning(broker)) {
             return running(broker, folder);
         }
-        boolean stoppedCleanly = !replicas.mayBeBehind(broker) && !nodes.get(broker).process().mayHaveCrashed();
+        boolean stoppedCleanly = !replicas.mayBeBehind(broker) && !nodes.apply(broker).process().mayHaveCrashed();
         boolean missed = folder.filter(this::missedUncleanLeader).isPresent();
         Optional<ReplicaLog> log = folder.isPresent() ? logs.of(folder.get(), !stoppedCleanly) : withoutFolder(broker);
         folder.ifPresent(found -> discardedAtStart(found, log, missed).ifPresent(leftovers::add));
@@ -104,7 +100,7 @@ final class PartitionModel {
 
     /** The copy of a running broker shows its log only while nobody leads, and otherwise only the epochs of the leader. */
     private ClusterAtEnd.Replica running(int broker, Optional<Replica> folder) {
-        boolean serving = nodes.get(broker).unfenced();
+        boolean serving = nodes.apply(broker).unfenced();
         Optional<ReplicaLog> log = Optional.empty();
         if (isLed() && broker == leadership.leader()) {
             log = folder.filter(this::knowsItsTerm).map(logs::growing);
@@ -125,14 +121,7 @@ final class PartitionModel {
             .noneMatch(other -> other.isServed() && !isRunning(other.broker()) && other.log().lastEpoch() > latest);
     }
 
-    /** A leader that came back from a crash can lack acknowledged messages, although Kafka calls its election clean. */
     private boolean missedUncleanLeader(Replica replica) {
-        if (replicas.elections().after(partition, replica).isPresent()) {
-            return true;
-        }
-        long metadataEnd = replicas.node(replica.broker()).orElseThrow().metadataEnd();
-        return replica.why() == Why.DIVERGED && analysis.health().episodes().stream()
-            .anyMatch(down -> down.isFailure() && !down.isStall() && !down.lasts() && down.node() != replica.broker()
-                && leadership.replicas().contains(down.node()) && down.until(analysis.last()).offset() >= metadataEnd);
+        return replicas.elections().after(partition, replica).isPresent() || missedCrashedLeader.test(replica);
     }
 }
