@@ -11,7 +11,7 @@ import kraftaudit.audit.analysis.Urgency;
  * @param diagnoses the most urgent first
  * @param plan      in the order in which to do it
  * @param examined  every source of evidence for every cluster
- * @param notes     findings that call for no diagnosis
+ * @param notes     findings that are not part of any diagnosis
  * @param script    the shell script that the steps refer to; empty if none does
  * @param files     what that script needs beside it
  */

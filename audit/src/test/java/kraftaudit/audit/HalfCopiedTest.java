@@ -265,7 +265,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1");
         tar("node2");
         tar("node3");
-        assertTrue(run(0, "audit", folder).startsWith("LOST The voter change at offset 54 (adds 4) was lost"));
+        assertTrue(run(0, "audit", folder).startsWith("LOST Adding controller 4 (offset 54) was lost"));
     }
 
     @Test

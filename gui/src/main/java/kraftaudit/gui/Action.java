@@ -47,9 +47,9 @@ enum Action {
     METADATA(Page.FIND, "show topics, configs and ACLs", view(v -> v.drawer().toggle(Drawer.Section.METADATA)), "M"),
     WHY(Page.FIND, "show the proofs", view(v -> v.drawer().toggle(Drawer.Section.WHY)), "Y"),
     PIN(Page.FIND, "pin this moment to compare with it", model(ClusterViewModel::pinHere), "P"),
-    NOTE(Page.FIND, "write a note here", view(CaptureView::note), "N"),
-    DESCRIBE(Page.FIND, "show what describe prints for this moment", view(CaptureView::describe), "I"),
-    RECOVER(Page.FIND, "plan a recovery of the quorum", view(CaptureView::recover), "Ctrl+B"),
+    NOTE(Page.FIND, "write a note here", view(view -> view.actions().note()), "N"),
+    DESCRIBE(Page.FIND, "show what describe prints for this moment", view(view -> view.actions().describe()), "I"),
+    RECOVER(Page.FIND, "plan a recovery of the quorum", view(view -> view.actions().recover()), "Ctrl+B"),
 
     PREVIOUS_LANE(Page.LANES, "lane above", lanes(g -> g.currentRow(-1)), "Up"),
     NEXT_LANE(Page.LANES, "lane below", lanes(g -> g.currentRow(1)), "Down"),

@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,7 +16,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -41,11 +39,9 @@ import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
-import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.RulesReport;
 import kraftaudit.audit.report.TimelineDocuments;
-import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.gui.model.ClusterViewModel;
@@ -78,6 +74,7 @@ final class CaptureView extends BorderPane implements Links {
     private final DetailPane.Records records;
     private final WindowServices services;
     private final CaptureInput capture;
+    private final MomentActions actions;
 
     /**
      * @param index which of the clusters
@@ -93,6 +90,7 @@ final class CaptureView extends BorderPane implements Links {
         Explorer explorer = loaded.clusters().get(index);
         ClusterReport cluster = explorer.report();
         model = new ClusterViewModel(cluster, explorer.timeline());
+        actions = new MomentActions(capture, model, services);
         exploration = new Exploration(explorer, model, services.queries());
         report = new AuditReport(whole.capture(), whole.profile(), List.of(cluster), whole.shared(), whole.files());
         Lookup lookup = new Lookup(services.settings());
@@ -113,8 +111,8 @@ final class CaptureView extends BorderPane implements Links {
         drawer = new Drawer(new CursorStrip(explorer, model, button(Feather.TERMINAL, Action.DESCRIBE, run),
             button(Feather.EDIT_3, Action.NOTE, run), button(Feather.MAP_PIN, Action.PIN, run),
             button(Feather.CHEVRONS_UP, Action.ENLARGE, run)), pages(ofCluster));
-        model.selected().addListener((of, old, now) ->
-            now.ifPresentOrElse(item -> details.show(item, CaptureView::json), this::showAtCursor));
+        model.selected().addListener((of, old, now) -> now.ifPresentOrElse(
+            item -> details.show(item, shown -> Json.write(TimelineDocuments.item(shown))), this::showAtCursor));
         model.cursor().addListener(any -> {
             if (model.selected().get().filter(item -> item.offsetFrom() + 1 == model.cursor().get()).isEmpty()) {
                 showAtCursor();
@@ -209,10 +207,6 @@ final class CaptureView extends BorderPane implements Links {
         return button;
     }
 
-    private static String json(Item item) {
-        return Json.write(TimelineDocuments.item(item));
-    }
-
     /** The report on this cluster and on the capture as a whole. */
     AuditReport report() {
         return report;
@@ -224,6 +218,10 @@ final class CaptureView extends BorderPane implements Links {
 
     Exploration exploration() {
         return exploration;
+    }
+
+    MomentActions actions() {
+        return actions;
     }
 
     Tables tables() {
@@ -365,53 +363,6 @@ final class CaptureView extends BorderPane implements Links {
             details.show(Locator.offset(copy.get(), h - 1));
         } else {
             details.clear();
-        }
-    }
-
-    // ---- what can be done at a moment ----
-
-    /** Shows what the command {@code describe} prints for the moment under the cursor. */
-    void describe() {
-        long h = model.cursor().get();
-        if (h != ClusterViewModel.NONE) {
-            services.sheets().show("describe", "describe --at " + h,
-                Sheets.text("description", DescribeText.at(model.report(), h)), null);
-        }
-    }
-
-    /** Plans a recovery from the copy whose lane the user has selected, otherwise from the best copy. */
-    void recover() {
-        Optional<String> copy = model.selected().get()
-            .filter(item -> model.lane(item).filter(lane -> lane.group() == Group.COPIES).isPresent())
-            .map(item -> item.locator().copy()).filter(name -> model.report().cluster().copy(name).isPresent());
-        new RecoverSheet(services, capture, model.report().cluster(), copy).show();
-    }
-
-    /** Asks for a note at the cursor; an empty text deletes the note. */
-    void note() {
-        long h = model.cursor().get();
-        if (h == ClusterViewModel.NONE) {
-            return;
-        }
-        TextField text = new TextField(model.notes().stream().filter(n -> n.offset() == h).findFirst().map(Session.Note::text)
-            .orElse(""));
-        text.setId("note");
-        text.setPrefColumnCount(40);
-        text.setAccessibleText("Note");
-        Button keep = new Button("Save the note");
-        keep.setDefaultButton(true);
-        keep.setOnAction(e -> {
-            services.sheets().close();
-            note(h, text.getText());
-        });
-        services.sheets().show("write-note", "Note at high watermark " + Digits.grouped(h), text, text, keep);
-    }
-
-    void note(long h, String text) {
-        model.notes().removeIf(n -> n.offset() == h);
-        if (!text.isBlank()) {
-            model.notes().add(new Session.Note(h, text.strip()));
-            model.notes().sort(Comparator.comparingLong(Session.Note::offset));
         }
     }
 

@@ -29,11 +29,11 @@ sealed interface Entry {
     /** The folders, in their order. */
     enum Section { INCIDENTS, ROUTINE, QUORUM, NOTES, UNDECIDED }
 
-    /** A piece of routine, or an incident that no diagnosis tells. */
+    /** A piece of routine, or an incident that none of the diagnoses covers. */
     record Happened(Incident incident) implements Entry {
     }
 
-    /** A finding that calls for no diagnosis. */
+    /** A finding that is not part of any diagnosis. */
     record Found(Finding finding) implements Entry {
     }
 

@@ -98,7 +98,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
         if (triage.plan().isEmpty()) {
             out.text("What was examined calls for no action now.");
         } else if (triage.diagnoses().size() > 1) {
-            out.text("This one plan covers all " + triage.diagnoses().size() + " diagnoses.", "small");
+            out.text("This plan covers every diagnosis.", "small");
         }
         for (PlanStep step : triage.plan()) {
             Paragraphs item = out.item(step.number() + ".");

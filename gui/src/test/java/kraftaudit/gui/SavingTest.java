@@ -73,7 +73,7 @@ class SavingTest {
         opened.run(() -> opened.model().go(3));
         opened.run(() -> list.getSelectionModel().select(1));
         assertEquals(47, opened.model().cursor().get());
-        opened.run(() -> opened.view().note(47, " "));
+        opened.run(() -> opened.view().actions().note(47, " "));
         assertFalse(opened.section(Drawer.Section.WHY).words("moment").contains("who asked"), "an empty note takes it away");
         assertTrue(opened.get(() -> list.getItems().stream().noneMatch(e -> e instanceof Entry.Noted)));
     }
@@ -81,11 +81,11 @@ class SavingTest {
     @Test
     void notesOutliveTheWindowWithoutASession() {
         opened.open("lost-voter-change");
-        opened.run(() -> opened.view().note(47, "who asked for this?"));
+        opened.run(() -> opened.view().actions().note(47, "who asked for this?"));
         opened.run(() -> opened.window().tabs().getTabs().clear());
         opened.open("lost-voter-change");
         assertEquals(List.of(new Session.Note(47, "who asked for this?")), List.copyOf(opened.model().notes()));
-        opened.run(() -> opened.view().note(47, ""));
+        opened.run(() -> opened.view().actions().note(47, ""));
         opened.run(() -> opened.window().tabs().getTabs().clear());
         opened.open("lost-voter-change");
         assertEquals(List.of(), List.copyOf(opened.model().notes()), "and what was taken away stays away");
@@ -169,7 +169,7 @@ class SavingTest {
             opened.model().go(50);
             opened.model().pinHere();
             opened.model().go(44);
-            opened.view().note(44, "asked the operator about this");
+            opened.view().actions().note(44, "asked the operator about this");
         });
         Viewport seen = opened.model().viewport().get();
         Path file = folder.resolve("session.json");

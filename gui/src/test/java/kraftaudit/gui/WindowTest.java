@@ -48,8 +48,8 @@ class WindowTest extends LostVoterChange {
             .lead() + "\n"),
             opened.words("verdict"));
         assertTrue(findings.contains("3 diagnoses, the most urgent first\n"), findings);
-        assertTrue(opened.words("verdict").contains("The voter change at offset 54 (adds 4) was lost"));
-        opened.shows("summary", "What to do\nThis one plan covers all 3 diagnoses.\n1.\nRepeat the voter change (adds 4)");
+        assertTrue(opened.words("verdict").contains("Adding controller 4 (offset 54) was lost"));
+        opened.shows("summary", "What to do\nThis plan covers every diagnosis.\n1.\nIf you still want that change");
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);
         assertTrue(state.contains("Appended on node1, node4\n1, 2, 3, 4\nlost, offset 54"), state);

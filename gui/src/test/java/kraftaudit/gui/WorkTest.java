@@ -248,7 +248,7 @@ class WorkTest {
         opened.run(() -> {
             opened.model().viewport().set(new Viewport(Axis.OFFSET, 10, 30, opened.model().viewport().get().width()));
             opened.model().cursor().set(22);
-            opened.view().note(22, "here");
+            opened.view().actions().note(22, "here");
         });
         ClusterViewModel before = opened.model();
         opened.run(() -> opened.window().reload());

@@ -63,7 +63,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             return "proven since the log begins";
         }
         return "proven; " + (checkpoint ? "in the checkpoint that ends at " + (record.get().offset() + 1)
-            : "since offset " + record.get().offset()
+            : "since high watermark " + (record.get().offset() + 1)
             + When.text(", ", record.get().timestamp()));
     }
 

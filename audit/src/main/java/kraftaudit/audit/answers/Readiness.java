@@ -29,6 +29,8 @@ import kraftaudit.replay.copy.Step;
  *                  to
  */
 public record Readiness(State state, List<String> obstacles, String reason) implements Answer {
+    private static final String CHECK = "Cluster id check";
+
     public Readiness {
         obstacles = List.copyOf(obstacles);
     }
@@ -98,13 +100,23 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
             .map(steps -> steps.at(Long.MAX_VALUE)).filter(Step::known).flatMap(Step::value);
     }
 
+    /** This answer in the words that {@code voters}, the report and the window use for the check. */
+    public Answer asCheck() {
+        return new NodeAnswer(CHECK, switch (state) {
+            case NOT_NEEDED -> "not applicable";
+            case RECORDED -> "passes";
+            case BROKEN -> "FAILS";
+            case UNKNOWN -> "undecided";
+        }, reason + "; KIP-1262");
+    }
+
     /** For the first screen: what blocks an upgrade is the same for nearly every cluster. */
     Answer brief(CaptureHistory history) {
         if (state != State.NOT_NEEDED) {
-            return new NodeAnswer("Cluster id record", answer(), reason + "; KIP-1262");
+            return asCheck();
         }
-        return new NodeAnswer("Cluster id record",
-            "not required at metadata.version " + MetadataVersions.name(level(history).orElseThrow()), "KIP-1262");
+        return new NodeAnswer(CHECK,
+            "not applicable at metadata.version " + MetadataVersions.name(level(history).orElseThrow()), "KIP-1262");
     }
 
     /** The newest checkpoint with a level, for copies whose log has none. Until a node has run, its bootstrap file counts. */

@@ -3,15 +3,11 @@ package kraftaudit.audit.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -21,8 +17,6 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Period;
-import kraftaudit.audit.evidence.Difference;
-import kraftaudit.audit.evidence.Verification;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.files.CompliancePackage;
@@ -101,38 +95,11 @@ final class AuditCommand extends CaptureCommand {
     @Option(names = "--details", description = "text: also show proofs, every rule, and files that were not used")
     private boolean details;
 
-    @Option(names = {"-o", "--output"}, paramLabel = "DIR",
-        description = "write a case folder there: the report in every form, and a manifest with the SHA-256 "
-            + "of every file")
-    private Optional<Path> folder = Optional.empty();
-
-    @Option(names = "--overwrite", description = "--output: DIR may hold files; those of the case folder are replaced")
-    private boolean overwrite;
-
-    @Option(names = "--with-state",
-        description = "--output: also write state.csv, the cluster's metadata at the end of the log or the period")
-    private boolean withState;
-
-    @Option(names = "--with-changes", description =
-        "--output: also write changes.csv and changes.txt, every change of the cluster's metadata")
-    private boolean withChanges;
-
-    @Option(names = "--with-access", description = "--output: also write access.csv, who could do what from when until when")
-    private boolean withAccess;
+    @Mixin
+    private CaseOptions caseFolder = new CaseOptions();
 
     @Mixin
     private AuthorizerOptions authorizer = new AuthorizerOptions();
-
-    @Option(names = "--case", paramLabel = "NAME", description = "--output: name of the case, for the first page of the report")
-    private Optional<String> caseName = Optional.empty();
-
-    @Option(names = "--examiner", paramLabel = "NAME", description = "--output: who runs the audit, for the first page of the "
-        + "report")
-    private Optional<String> examiner = Optional.empty();
-
-    @Option(names = "--date", paramLabel = "YYYY-MM-DD", converter = DateConverter.class,
-        description = "--output: date of the audit, for the report (default: that of SOURCE_DATE_EPOCH, or else today, in UTC)")
-    private Optional<LocalDate> date = Optional.empty();
 
     @Option(names = "--each", description =
         "audit every folder and archive directly below a PATH as a capture of its own, and print one row for each; one that "
@@ -185,36 +152,20 @@ final class AuditCommand extends CaptureCommand {
                 + Release.parse(MetadataVersions.name(MetadataVersions.highestKnown())).orElseThrow() + ", got '" + upgrade.get()
                 + "'");
         }
-        if (period.isGiven() && folder.isEmpty() && (format != Format.TEXT || details || each)) {
+        if (period.isGiven() && !caseFolder.isGiven() && (format != Format.TEXT || details || each)) {
             throw new WrongUsage("--at, --since and --until go with the short report or --output; `kraft-audit timeline` has "
                 + "them for every format");
         }
-        if (authorizer.isGiven() && !withAccess) {
+        if (authorizer.isGiven() && !caseFolder.tables().contains(CompliancePackage.Table.ACCESS)) {
             throw new WrongUsage("--super-users and --allow-everyone go with --with-access");
         }
-        if (folder.isPresent()) {
-            InputOptions.named("--output", folder.get().toString());
-        }
-        if (folder.isPresent() && format != Format.TEXT) {
+        if (caseFolder.isGiven() && format != Format.TEXT) {
             throw new WrongUsage("--output writes every format; --format " + format + " goes with stdout");
         }
         if (each && format == Format.SARIF) {
             throw new WrongUsage("--each: SARIF describes a single capture; --output writes one for each");
         }
-        if (!tables().isEmpty() && folder.isEmpty()) {
-            String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
-            throw new WrongUsage("--with-" + table + " goes with --output; `kraft-audit " + table + "` prints it");
-        }
-        if (date.isPresent() && folder.isEmpty()) {
-            throw new WrongUsage("--date goes with --output");
-        }
-        if (date.isEmpty() && folder.isPresent()) {
-            date = DateConverter.ofEpoch(System.getenv("SOURCE_DATE_EPOCH"));
-        }
-        if ((overwrite || caseName.isPresent() || examiner.isPresent()) && folder.isEmpty()) {
-            throw new WrongUsage((overwrite ? "--overwrite" : caseName.isPresent() ? "--case" : "--examiner")
-                + " goes with --output");
-        }
+        caseFolder.check();
     }
 
     @Override
@@ -244,76 +195,49 @@ final class AuditCommand extends CaptureCommand {
         if (each) {
             return each(settings);
         }
-        if (folder.isEmpty()) {
+        if (!caseFolder.isGiven()) {
             return super.run(settings);
         }
         List<Path> paths = input().paths();
-        try (OutputFolder writing = OutputFolder.open(folder.get(), overwrite, paths)) {
-            Audited audited = audited(paths, settings, Optional.of(writing), "");
-            writing.commit();
-            if (overwrite) {
-                tellOfMissing(leftOver(folder.get()));
-            }
+        try (OutputFolder writing = caseFolder.open(paths); Archives archives = input().archives()) {
+            Audited audited = audited(paths, archives, settings, Optional.of(writing), "");
             Page page = new Page(output().style()).line(0, 2, Answers.of(audited.report()).headline());
             audited.periods().forEach(section -> page.line(0, 2, section.summary()));
-            print(page.line(0, 2, "written to " + folder.get()
-                + "; SHA-256 of its manifest.json: " + audited.hash())
+            writing.commit();
+            tellOfMissing(caseFolder.leftOver());
+            print(page.line(0, 2, "written to " + caseFolder.path() + "; SHA-256 of its manifest.json: " + audited.hash())
                 .toString());
             return audited.code();
         }
-    }
-
-    /** Files that the folder had before are kept, such as a table that only an earlier audit was asked for. */
-    private static List<String> leftOver(Path written) throws IOException {
-        List<String> names = Verification.of(written, Optional.empty(), Optional.empty()).differences().stream()
-            .filter(difference -> difference.change() == Difference.Change.ADDED).map(Difference::name).toList();
-        return names.isEmpty() ? List.of()
-            : List.of("the folder also holds files that are not from this audit, and `verify` will "
-            + "report them as added until you move them out: " + String.join(", ", names));
     }
 
     /** @param hash of the manifest; empty if none was written */
     private record Audited(AuditReport report, int code, String hash, List<PeriodSection> periods) {
     }
 
-    /** Audits one capture, and writes its package if there is an output folder. */
-    private Audited audited(List<Path> paths, Pipe.Settings settings, Optional<OutputFolder> writing, String prefix)
-        throws Exception {
-        try (Archives archives = input().archives()) {
-            List<String> args = new ArrayList<>(spec().root().commandLine().getParseResult().originalArgs());
-            if (spec().parent() == null) {
-                args.add(0, spec().name());
-            }
-            Set<Path> packed = writing.isPresent() ? paths.stream().filter(Archives::isArchive).collect(Collectors.toSet())
-                : Set.of();
-            RunFacts facts = RunFacts.begin(args, started, paths, caseName, examiner, packed).dated(date)
-                .readWith(readingOptions());
-            CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
-            List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
-            if (periods.stream().anyMatch(one -> one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to())) {
-                throw new WrongUsage("the period ends before it begins");
-            }
-            PeriodTables chosen = PeriodTables.of(capture, periods, authorizer.given(), output().csvRaw());
-            AuditReport report = Rules.check(chosen.narrowed());
-            int code = exitCode(report, failOn);
-            String hash = writing.isEmpty() ? ""
-                : CompliancePackage.write(writing.get(), prefix, chosen, report, tables(), code, facts);
-            return new Audited(report, code, hash, chosen.sections());
+    /**
+     * Audits one capture, and writes its package if there is an output folder.
+     *
+     * @param archives must stay open while the report is used, because making the plan reads the copies again
+     */
+    private Audited audited(List<Path> paths, Archives archives, Pipe.Settings settings, Optional<OutputFolder> writing,
+        String prefix) throws Exception {
+        List<String> args = new ArrayList<>(spec().root().commandLine().getParseResult().originalArgs());
+        if (spec().parent() == null) {
+            args.add(0, spec().name());
         }
-    }
-
-    private Set<CompliancePackage.Table> tables() {
-        Set<CompliancePackage.Table> tables = EnumSet.noneOf(CompliancePackage.Table.class);
-        if (withState) {
-            tables.add(CompliancePackage.Table.STATE);
+        RunFacts facts = caseFolder.facts(args, started, paths).readWith(readingOptions());
+        CaptureInput capture = load(CaptureFinder.findGiven(archives.given(paths)), settings, writing.isPresent());
+        List<Period> periods = period.isGiven() ? period.of(capture.clusters()) : List.of();
+        if (periods.stream().anyMatch(one -> one.timeFrom().orElse(0) >= one.timeTo().orElse(1) || one.from() > one.to())) {
+            throw new WrongUsage("the period ends before it begins");
         }
-        if (withChanges) {
-            tables.add(CompliancePackage.Table.CHANGES);
-        }
-        if (withAccess) {
-            tables.add(CompliancePackage.Table.ACCESS);
-        }
-        return tables;
+        PeriodTables chosen = PeriodTables.of(capture, periods, authorizer.given(), output().csvRaw());
+        AuditReport report = Rules.check(chosen.narrowed());
+        int code = exitCode(report, failOn);
+        String hash = writing.isEmpty() ? ""
+            : CompliancePackage.write(writing.get(), prefix, chosen, report, caseFolder.tables(), code, facts);
+        return new Audited(report, code, hash, chosen.sections());
     }
 
     // ---- many captures ----
@@ -321,7 +245,7 @@ final class AuditCommand extends CaptureCommand {
     private int each(Pipe.Settings settings) throws Exception {
         List<EachCapture.Named> captures = EachCapture.find(input().paths());
         remark(() -> "found " + captures.size() + " captures");
-        if (folder.isEmpty()) {
+        if (!caseFolder.isGiven()) {
             List<CaptureSummary> summaries = summaries(captures, settings, Optional.empty());
             print(switch (format) {
                 case TEXT, SARIF -> CapturesReport.text(summaries, output().style());
@@ -330,7 +254,7 @@ final class AuditCommand extends CaptureCommand {
             });
             return EachCapture.exitCode(summaries);
         }
-        try (OutputFolder writing = OutputFolder.open(folder.get(), overwrite, input().paths())) {
+        try (OutputFolder writing = caseFolder.open(input().paths())) {
             List<CaptureSummary> summaries = summaries(captures, settings, Optional.of(writing));
             writing.write("outcomes.csv", CapturesReport.outcomes(summaries));
             writing.write("findings.csv", CapturesReport.findings(summaries));
@@ -338,8 +262,9 @@ final class AuditCommand extends CaptureCommand {
             writing.write("summary.json", Json.write(CapturesReport.document(summaries)));
             writing.write("summary.txt", CapturesReport.text(summaries, Style.PLAIN));
             writing.commit();
-            print(new Page(output().style()).line(0, 2, CapturesReport.verdict(summaries)).line(0, 2, "written to " + folder.get()
-                + ": the summary, and the case folder of each under captures/").toString());
+            print(new Page(output().style()).line(0, 2, CapturesReport.verdict(summaries))
+                .line(0, 2, "written to " + caseFolder.path() + ": the summary, and the case folder of each under captures/")
+                .toString());
             return EachCapture.exitCode(summaries);
         }
     }
@@ -349,8 +274,11 @@ final class AuditCommand extends CaptureCommand {
         Pipe.Settings alone = new Pipe.Settings(settings.profile(), settings.schemas(), settings.options(), 1);
         try (ProgressLine line = new ProgressLine(spec().commandLine().getErr(), System::nanoTime)) {
             return EachCapture.audit(captures, settings.threads(), output().csvRaw(), capture -> {
-                Audited audited = audited(List.of(capture.path()), alone, writing, "captures/" + capture.name() + "/");
-                return CaptureSummary.of(capture.name(), audited.report(), audited.code(), output().csvRaw());
+                try (Archives archives = input().archives()) {
+                    String prefix = "captures/" + capture.name() + "/";
+                    Audited audited = audited(List.of(capture.path()), archives, alone, writing, prefix);
+                    return CaptureSummary.of(capture.name(), audited.report(), audited.code(), output().csvRaw());
+                }
             }, done -> {
                 if (output().progress()) {
                     line.captures(done, captures.size());

@@ -123,7 +123,7 @@ final class LogsCommand extends CaptureCommand {
         }
     }
 
-    /** Lines without a time or a level are no log, but they can still be looked up. */
+    /** Pasted lines without a time or a level cannot be read as a log, but the catalogue can still explain them. */
     private int explain(String text) {
         List<KnownMessage> known = Explanation.find(text);
         Page page = new Page(output().style());

@@ -67,7 +67,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
         return offset.isPresent() ? "at offset " + offset.getAsLong() : "in a checkpoint of " + nodeName();
     }
 
-    /** What an earlier capture shows is no reason to keep a node down today, and neither is a copy of an unknown node. */
+    /** Only a current copy of a known node can justify keeping that node down; an earlier capture cannot. */
     boolean isOfCurrentCopy() {
         return !node().isEmpty() && cluster.orElseThrow().cluster().series().isCurrent(finding.where().copy());
     }

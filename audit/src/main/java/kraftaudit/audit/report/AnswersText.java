@@ -16,6 +16,7 @@ import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.diagnosis.Sources;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.words.IncidentWords;
@@ -115,7 +116,8 @@ public final class AnswersText {
     }
 
     static List<List<String>> rows(List<Answer> answers) {
-        return answers.stream().map(answer -> List.of(answer.question(), answer.answer(), answer.reason())).toList();
+        return answers.stream().map(answer -> answer instanceof Readiness readiness ? readiness.asCheck() : answer)
+            .map(answer -> List.of(answer.question(), answer.answer(), answer.reason())).toList();
     }
 
     /** A single answer, for commands that answer only this question. */

@@ -13,6 +13,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.answers.When;
 import kraftaudit.audit.diagnosis.QuorumAtEnd;
 import kraftaudit.audit.diagnosis.QuorumFaults;
 import kraftaudit.audit.quorum.Split;
@@ -74,7 +75,7 @@ final class LostBranches {
         return recover;
     }
 
-    /** The split of which a branch is a side, if this leader was elected on that side. */
+    /** Finds the split that this branch belongs to, if the leader was elected after the two sides parted. */
     static Optional<Split> splitBy(CaptureHistory history, Branch branch, MinorityLeader leader) {
         return Split.all(history).stream().filter(split -> branch.isMain() || split.other().branch() == branch)
             .filter(split -> leader.at().event().at().offset() >= split.offset()).findFirst();
@@ -131,12 +132,14 @@ final class LostBranches {
         LastChange last = LastChange.of(history);
         boolean open = last.change().filter(latest -> latest.appended().equals(change.appended())).isPresent();
         Object cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(Object.class::cast).orElse(change);
+        String writer = change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader";
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, LastChange.lost(history, change))
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
-            .because("It is still on " + English.and(change.holders()) + ", until a restart truncates it. Never recover from "
+            .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + ". It is still on "
+                + English.and(change.holders()) + " until a restart truncates it, so never recover from "
                 + (change.holders().size() == 1 ? "that copy." : "those copies."));
-        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, "Repeat the voter change ("
-            + last.answer() + ") with kafka-metadata-quorum.sh, if it is still wanted."));
+        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, "If you still want that change of the "
+            + "voters, repeat it with kafka-metadata-quorum.sh."));
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */

@@ -33,9 +33,7 @@ class AnswersTest {
     void aLostVoterChange() throws Exception {
         Answers answers = answers("lost-voter-change");
         ClusterAnswers cluster = answers.clusters().get(0);
-        assertTrue(answers.headline().startsWith("The voter change at offset 54 (adds 4) was lost: leader 1 wrote it at "),
-            answers.headline());
-        assertTrue(answers.headline().endsWith(", and leader 3 took over without it."), answers.headline());
+        assertEquals("Adding controller 4 (offset 54) was lost: controller 3 took over without it.", answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));
         assertEquals(List.of(cluster.lastChange().change().orElseThrow()), answers.told());

@@ -48,6 +48,16 @@ class CaseReportTest {
         return text(html, "<header>", "</header>");
     }
 
+    /** The plan of a repair reads the copies, so the archive must still be unpacked when the summary is made. */
+    @Test
+    void anArchiveThatNeedsARepairGetsItsFolder() {
+        String archive = "../samples/emergencies/power-loss.tar.xz";
+        Ran alone = Ran.run("audit", "--stopped", "--output", folder.resolve("case").toString(), archive);
+        assertEquals(ExitCode.FINDINGS, alone.code(), alone.err());
+        Ran each = Ran.run("audit", "--stopped", "--each", archive);
+        assertEquals(ExitCode.FINDINGS, each.code(), each.out());
+    }
+
     @Test
     void pageOneStandsAlone() throws IOException {
         String[] options = {"--case", "Case 42", "--examiner", "Platform team", "--date", "2026-12-31"};

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,17 @@ class QuorumTableTest {
     void theAnswersComeFirst(String sample, String answer) {
         Ran voters = Ran.run("voters", Samples.folder(sample).toString());
         assertTrue(String.join(" ", voters.lines().subList(0, 2)).contains(answer), voters.out());
+    }
+
+    @ParameterizedTest
+    @MethodSource("kraftaudit.written.Samples#names")
+    void auditAndVotersAgreeAboutTheClusterIdCheck(String sample) {
+        Pattern check = Pattern.compile("Cluster id check:? (passes|FAILS|not applicable|undecided)");
+        List<List<String>> results = Stream.of("voters", "audit").map(command -> Ran.run(command,
+            Samples.folder(sample).toString()).flat()).map(text -> check.matcher(text).results().map(found -> found.group(1))
+            .toList()).toList();
+        assertFalse(results.get(0).isEmpty());
+        assertEquals(results.get(0), results.get(1));
     }
 
     @Test

@@ -371,21 +371,13 @@ public final class ClusterViewModel {
         List<Lane> lanes = findings ? timeline.get().lanes().stream().filter(l -> l.group() == Group.FINDINGS).toList()
             : shownLanes();
         return new Neighbours(lanes, item -> item.kind().isFinding() == findings
-            && (findings || item.isPlaced() && isEvent(item)))
+            && (findings || item.isPlaced() && Neighbours.isEvent(item)))
             .of(selected.get(), cursor.get(), forward);
     }
 
     /** Selects the next or previous event or finding, if there is one. */
     public void showNeighbour(boolean ahead, boolean findings) {
         neighbour(ahead, findings).ifPresent(this::show);
-    }
-
-    /** Whether an item is an event rather than a state that lasts. */
-    private static boolean isEvent(Item item) {
-        return switch (item.kind()) {
-            case LOG, SEGMENT, PROVEN, OBSERVER, BOOTSTRAP -> false;
-            default -> true;
-        };
     }
 
     private List<Lane> shownLanes() {
@@ -395,35 +387,10 @@ public final class ClusterViewModel {
     // ---- sessions ----
 
     public Session session(List<java.nio.file.Path> paths, int cluster) {
-        Viewport now = viewport.get();
-        return new Session(paths, cluster, now.axis(), now.from(), now.to(), optional(cursor.get()), optional(pin.get()),
-            selected.get().map(ClusterViewModel::key),
-            choice.get(), filter.get(), notes);
-    }
-
-    private static OptionalLong optional(long value) {
-        return value == NONE ? OptionalLong.empty() : OptionalLong.of(value);
-    }
-
-    /** Identifies an item in a session file. */
-    private static String key(Item item) {
-        return item.kind() + " " + item.locator().text() + " " + item.label();
+        return SavedView.of(this, paths, cluster);
     }
 
     public void restore(Session session) {
-        choice.set(SavedLanes.in(whole, session.choice()));
-        filter.set(session.filter());
-        axis(session.axis());
-        double from = Math.max(session.from(), limits().start());
-        double to = Math.min(session.to(), limits().end());
-        if (to > from) {
-            viewport.set(new Viewport(viewport.get().axis(), from, to, viewport.get().width()));
-        }
-        cursor.set(session.cursor().isPresent() ? clamped(session.cursor().getAsLong()) : NONE);
-        pin.set(session.pin().isPresent() ? clamped(session.pin().getAsLong()) : NONE);
-        session.selected().flatMap(key -> whole.lanes().stream().flatMap(lane -> lane.items().stream())
-            .filter(item -> key.startsWith(item.kind().name()) && key(item).equals(key)).findFirst())
-            .ifPresent(item -> selected.set(Optional.of(item)));
-        notes.setAll(session.notes());
+        SavedView.restore(session, this);
     }
 }

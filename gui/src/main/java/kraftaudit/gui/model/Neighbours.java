@@ -40,6 +40,14 @@ public final class Neighbours {
         return nearest;
     }
 
+    /** Whether an item is an event rather than a state that lasts. */
+    static boolean isEvent(Item item) {
+        return switch (item.kind()) {
+            case LOG, SEGMENT, PROVEN, OBSERVER, BOOTSTRAP -> false;
+            default -> true;
+        };
+    }
+
     /** Items of a lane at or above this offset come after the start of the search, the others before it. */
     private static long bound(int lane, int home, Optional<Long> from, long highWatermark, boolean forward) {
         if (from.isEmpty()) {

@@ -68,7 +68,12 @@ final class NewestFirst implements Line.Source {
         if (!entry.get(0).stamp().isKnown()) {
             return 1;
         }
-        return entry.size() == 1 ? 0 : (isEnd(entry.get(1)) ? 1 : 0) - (isEnd(entry.get(entry.size() - 1)) ? 1 : 0);
+        if (entry.size() == 1) {
+            return 0;
+        }
+        boolean endComesFirst = isEnd(entry.get(1));
+        boolean endComesLast = isEnd(entry.get(entry.size() - 1));
+        return Boolean.compare(endComesFirst, endComesLast);
     }
 
     private static boolean isEnd(Line line) {

@@ -1,0 +1,121 @@
+package kraftaudit.audit.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.audit.evidence.Difference;
+import kraftaudit.audit.evidence.Verification;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.files.CompliancePackage;
+import kraftaudit.audit.files.OutputFolder;
+import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.files.RunFacts;
+import picocli.CommandLine.Option;
+
+/** The options of {@code audit} that say where a case folder goes and what it holds. */
+final class CaseOptions {
+    @Option(names = {"-o", "--output"}, paramLabel = "DIR",
+        description = "write a case folder there: the report in every form, and a manifest with the SHA-256 "
+            + "of every file")
+    private Optional<Path> folder = Optional.empty();
+
+    @Option(names = "--overwrite", description = "--output: DIR may hold files; those of the case folder are replaced")
+    private boolean overwrite;
+
+    @Option(names = "--with-state",
+        description = "--output: also write state.csv, the cluster's metadata at the end of the log or the period")
+    private boolean withState;
+
+    @Option(names = "--with-changes", description =
+        "--output: also write changes.csv and changes.txt, every change of the cluster's metadata")
+    private boolean withChanges;
+
+    @Option(names = "--with-access", description = "--output: also write access.csv, who could do what from when until when")
+    private boolean withAccess;
+
+    @Option(names = "--case", paramLabel = "NAME", description = "--output: name of the case, for the first page of the report")
+    private Optional<String> caseName = Optional.empty();
+
+    @Option(names = "--examiner", paramLabel = "NAME", description = "--output: who runs the audit, for the first page of the "
+        + "report")
+    private Optional<String> examiner = Optional.empty();
+
+    @Option(names = "--date", paramLabel = "YYYY-MM-DD", converter = DateConverter.class,
+        description = "--output: date of the audit, for the report (default: that of SOURCE_DATE_EPOCH, or else today, in UTC)")
+    private Optional<LocalDate> date = Optional.empty();
+
+    boolean isGiven() {
+        return folder.isPresent();
+    }
+
+    Path path() {
+        return folder.orElseThrow();
+    }
+
+    void check() throws WrongUsage {
+        if (folder.isPresent()) {
+            InputOptions.named("--output", path().toString());
+            if (date.isEmpty()) {
+                date = DateConverter.ofEpoch(System.getenv("SOURCE_DATE_EPOCH"));
+            }
+            return;
+        }
+        if (!tables().isEmpty()) {
+            String table = tables().iterator().next().name().toLowerCase(Locale.ROOT);
+            throw new WrongUsage("--with-" + table + " goes with --output; `kraft-audit " + table + "` prints it");
+        }
+        refuse(date.isPresent(), "--date");
+        refuse(overwrite, "--overwrite");
+        refuse(caseName.isPresent(), "--case");
+        refuse(examiner.isPresent(), "--examiner");
+    }
+
+    private static void refuse(boolean given, String option) throws WrongUsage {
+        if (given) {
+            throw new WrongUsage(option + " goes with --output");
+        }
+    }
+
+    OutputFolder open(List<Path> inputs) throws OutputRefused {
+        return OutputFolder.open(path(), overwrite, inputs);
+    }
+
+    /** What the manifest and the report say about this run. */
+    RunFacts facts(List<String> args, Instant started, List<Path> inputs) throws IOException {
+        Set<Path> packed = isGiven() ? inputs.stream().filter(Archives::isArchive).collect(Collectors.toSet()) : Set.of();
+        return RunFacts.begin(args, started, inputs, caseName, examiner, packed).dated(date);
+    }
+
+    Set<CompliancePackage.Table> tables() {
+        Set<CompliancePackage.Table> tables = EnumSet.noneOf(CompliancePackage.Table.class);
+        if (withState) {
+            tables.add(CompliancePackage.Table.STATE);
+        }
+        if (withChanges) {
+            tables.add(CompliancePackage.Table.CHANGES);
+        }
+        if (withAccess) {
+            tables.add(CompliancePackage.Table.ACCESS);
+        }
+        return tables;
+    }
+
+    /** Files that the folder had before are kept, such as a table that only an earlier audit was asked for. */
+    List<String> leftOver() throws IOException {
+        if (!overwrite) {
+            return List.of();
+        }
+        List<String> names = Verification.of(path(), Optional.empty(), Optional.empty()).differences().stream()
+            .filter(difference -> difference.change() == Difference.Change.ADDED).map(Difference::name).toList();
+        return names.isEmpty() ? List.of()
+            : List.of("the folder also holds files that are not from this audit, and `verify` will "
+            + "report them as added until you move them out: " + String.join(", ", names));
+    }
+}
