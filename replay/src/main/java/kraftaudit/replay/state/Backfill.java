@@ -60,8 +60,8 @@ final class Backfill implements Edit.Sink {
     }
 
     @Override
-    public void expect(PlainChanges changes, int from, int to) {
-        touches.expect(changes.hashes(), from, to);
+    public void expect(int[] hashes, int from, int to) {
+        touches.expect(hashes, from, to);
     }
 
     @Override
@@ -165,9 +165,8 @@ final class Backfill implements Edit.Sink {
             }
         }
         int[] rows = touches.all();
-        PlainChanges keys = new PlainChanges(PlainChanges.AT_ONCE);
         for (int from = 0; from < rows.length; from += PlainChanges.AT_ONCE) {
-            undo(Arrays.copyOfRange(rows, from, Math.min(rows.length, from + PlainChanges.AT_ONCE)), keys);
+            undo(Arrays.copyOfRange(rows, from, Math.min(rows.length, from + PlainChanges.AT_ONCE)));
         }
         touches = new Touches(0);
         return Optional.of(state);
@@ -180,14 +179,12 @@ final class Backfill implements Edit.Sink {
             .put(partition.partition(), partition.partitionState().get(PartitionState.PARTITION_EPOCH));
     }
 
-    private void undo(int[] rows, PlainChanges keys) {
-        keys.clear();
-        for (int row : rows) {
-            PartitionKey key = touches.key(row);
-            keys.add(key.topicMost(), key.topicLeast(), key.partition(), Packed.NONE, Packed.NONE);
+    private void undo(int[] rows) {
+        int[] hashes = new int[rows.length];
+        for (int i = 0; i < rows.length; i++) {
+            hashes[i] = touches.key(rows[i]).hash();
         }
-        state.guess(keys);
-        state.expect(keys, 0, rows.length);
+        state.expect(hashes, 0, hashes.length);
         for (int row : rows) {
             undo(touches.key(row), row);
         }

@@ -198,14 +198,9 @@ public final class ClusterState {
         return index.get(changes, change);
     }
 
-    /** See {@link Edit.Sink#guess}. */
-    void guess(PlainChanges changes) {
-        index.guess(changes);
-    }
-
     /** See {@link Edit.Sink#expect}. */
-    void expect(PlainChanges changes, int from, int to) {
-        index.expect(changes, from, to);
+    void expect(int[] hashes, int from, int to) {
+        index.expect(hashes, from, to);
     }
 
     /** Growing step by step would take twice the memory. */

@@ -13,17 +13,10 @@ record Edit(Target target, RecordTypes.Effect effect, Patch patch) {
         }
 
         /**
-         * Looks up the partitions of changes that come later. Fast path only. Unlike all other methods, it is called on the
-         * thread that reads, while earlier edits may still be applied. So what it finds has to be checked before it is used.
+         * The changes with the hashes {@code [from, to)} come next. Fast path only: the partitions of a large cluster do not fit
+         * in the processor's cache, and it can wait for many reads from memory at once if they are close together.
          */
-        default void guess(PlainChanges changes) {
-        }
-
-        /**
-         * The changes {@code [from, to)} come next. Fast path only: the partitions of a large cluster do not fit in the
-         * processor's cache, and it can wait for many reads from memory at once if they are close together.
-         */
-        default void expect(PlainChanges changes, int from, int to) {
+        default void expect(int[] hashes, int from, int to) {
         }
 
         /** @param known whether the type is known, so that the record is damaged or of a later version */

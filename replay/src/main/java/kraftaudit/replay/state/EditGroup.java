@@ -59,7 +59,7 @@ final class EditGroup {
     private void pass(int from, int to, Edit.Sink sink) {
         for (int i = from; i < to; i++) {
             if ((i & PlainChanges.AT_ONCE - 1) == 0) {
-                sink.expect(changes, i, Math.min(changes.count(), i + PlainChanges.AT_ONCE));
+                sink.expect(changes.hashes(), i, Math.min(changes.count(), i + PlainChanges.AT_ONCE));
             }
             passed.moveTo(offsets[i]);
             sink.edit(changes, i, passed);

@@ -36,26 +36,10 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
 
     /** Returns when the sink has taken all edits. */
     void finish() {
-        sink.guess(group.changes());
         if (second != null) {
             second.finish();
         }
         group.passTo(sink);
-    }
-
-    /** Between {@link #finish} and {@link #begin}, runs two steps at the same time if there is a second thread. */
-    void alongside(Runnable other, Runnable own) {
-        if (second == null) {
-            other.run();
-            own.run();
-        } else {
-            second.execute(other);
-            try {
-                own.run();
-            } finally {
-                second.finish();
-            }
-        }
     }
 
     /** Call {@link #added} after a change was added here. */
@@ -110,7 +94,6 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
     }
 
     private void pass(EditGroup full, Edit.Sink receiver) {
-        receiver.guess(full.changes());
         if (second == null) {
             full.passTo(receiver);
         } else {

@@ -7,8 +7,6 @@ import kraftaudit.reader.identity.DirectoryId;
  * plain numbers: objects would be scattered over memory, and the garbage collector would have to copy each of them.
  */
 final class PartitionEntity extends Entity {
-    /** Whether the {@link PartitionIndex} of its state has it. */
-    boolean indexed;
     /** Of the last record that changed values. As the first field, it is read from memory together with the hash. */
     private long lastOffset = -1;
     private final NamedEntity topic;

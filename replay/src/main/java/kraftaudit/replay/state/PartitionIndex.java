@@ -5,13 +5,11 @@ package kraftaudit.replay.state;
  * next misses the processor's cache. So the partitions are their own keys, in one array.
  */
 final class PartitionIndex {
-    /** How many places a {@link #guess} tries. */
-    private static final int TRIED = 16;
-
     private PartitionEntity[] partitions = new PartitionEntity[16];
     /** The hash of each key, so that a search reads no other partition than the one it finds. 0 where the place is free. */
     private int[] hashes = new int[partitions.length];
     private int size;
+    private final int[] places = new int[PlainChanges.AT_ONCE];
     /** Depends on all that {@link #expect} reads, so that the compiler keeps those reads. */
     private long fetched;
 
@@ -20,41 +18,29 @@ final class PartitionIndex {
         return partitions[place(topicMost, topicLeast, number)];
     }
 
-    /** The partition of a change, or null. It is mostly the one that was guessed. */
+    /** The partition of a change, or null. It is mostly where {@link #expect} has found it. */
     PartitionEntity get(PlainChanges changes, int change) {
-        PartitionEntity guess = changes.guesses()[change];
+        PartitionEntity expected = partitions[places[change & PlainChanges.AT_ONCE - 1]];
         long topicMost = changes.topicMost(change);
         long topicLeast = changes.topicLeast(change);
         int number = changes.partition(change);
-        boolean right = guess != null && guess.indexed && guess.is(topicMost, topicLeast, number);
-        return right ? guess : get(topicMost, topicLeast, number);
+        return expected != null && expected.is(topicMost, topicLeast, number) ? expected : get(topicMost, topicLeast, number);
     }
 
-    /**
-     * See {@link Edit.Sink#guess}. Another thread may change or replace both arrays meanwhile. That can make a guess wrong, but
-     * this method stays within the arrays, ends, and reads no field of a partition.
-     */
-    void guess(PlainChanges changes) {
-        PartitionEntity[] known = partitions;
-        int[] knownHashes = hashes;
-        int last = Math.min(known.length, knownHashes.length) - 1;
-        int[] wanted = changes.hashes();
-        PartitionEntity[] guesses = changes.guesses();
-        for (int i = 0; i < changes.count(); i++) {
-            int place = wanted[i] & last;
-            for (int tried = 1; tried < TRIED && knownHashes[place] != wanted[i]; tried++) {
-                place = place + 1 & last;
-            }
-            guesses[i] = known[place];
-        }
-    }
-
-    /** See {@link Edit.Sink#expect}. */
-    void expect(PlainChanges changes, int from, int to) {
-        PartitionEntity[] guesses = changes.guesses();
+    /** See {@link Edit.Sink#expect}. Each loop goes one step further on the way to all these partitions. */
+    void expect(int[] wanted, int from, int to) {
+        int last = partitions.length - 1;
         long read = 0;
         for (int i = from; i < to; i++) {
-            read += guesses[i] == null ? 0 : guesses[i].fetch();
+            int place = wanted[i] & last;
+            read += hashes[place] + (partitions[place] == null ? 0 : 1);
+        }
+        for (int i = from; i < to; i++) {
+            places[i - from] = candidate(wanted[i] & last, wanted[i]);
+        }
+        for (int i = from; i < to; i++) {
+            PartitionEntity partition = partitions[places[i - from]];
+            read += partition == null ? 0 : partition.fetch();
         }
         fetched += read;
     }
@@ -64,12 +50,7 @@ final class PartitionIndex {
         makeRoom(size + 1);
         PartitionKey key = partition.key();
         int place = place(key);
-        if (hashes[place] == 0) {
-            size++;
-        } else {
-            partitions[place].indexed = false;
-        }
-        partition.indexed = true;
+        size += hashes[place] == 0 ? 1 : 0;
         partitions[place] = partition;
         hashes[place] = key.hash();
     }
@@ -95,7 +76,6 @@ final class PartitionIndex {
         if (hashes[place] == 0) {
             return;
         }
-        partitions[place].indexed = false;
         free(place);
         size--;
         // A search ends at a free place, so the partitions that follow are placed again.

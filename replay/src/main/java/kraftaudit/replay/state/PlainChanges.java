@@ -17,13 +17,11 @@ final class PlainChanges {
 
     private final long[] rows;
     private final int[] hashes;
-    private final PartitionEntity[] guesses;
     private int count;
 
     PlainChanges(int room) {
         rows = new long[WIDTH * room];
         hashes = new int[room];
-        guesses = new PartitionEntity[room];
     }
 
     /** The ISR and the leader are {@link Packed}, and {@link Packed#NONE} if they stay. */
@@ -48,11 +46,6 @@ final class PlainChanges {
     /** Of their keys. */
     int[] hashes() {
         return hashes;
-    }
-
-    /** For each change, the partition that it is probably about, or null. See {@link Edit.Sink#guess}. */
-    PartitionEntity[] guesses() {
-        return guesses;
     }
 
     long topicMost(int index) {

@@ -43,13 +43,8 @@ final class StateEditor implements Edit.Sink {
     // ---- partitions ----
 
     @Override
-    public void guess(PlainChanges changes) {
-        state.guess(changes);
-    }
-
-    @Override
-    public void expect(PlainChanges changes, int from, int to) {
-        state.expect(changes, from, to);
+    public void expect(int[] hashes, int from, int to) {
+        state.expect(hashes, from, to);
     }
 
     @Override

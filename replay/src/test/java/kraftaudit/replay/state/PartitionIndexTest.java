@@ -15,17 +15,12 @@ class PartitionIndexTest {
         Random random = new Random(1);
         PartitionIndex index = new PartitionIndex();
         Map<PartitionKey, PartitionEntity> map = new HashMap<>();
-        PlainChanges changes = new PlainChanges(1);
         for (int step = 0; step < 100_000; step++) {
             DirectoryId id = new DirectoryId(random.nextInt(8), random.nextInt(8));
             NamedEntity topic = new NamedEntity(Target.byId(Kind.TOPIC, id), Values.NONE, 1);
             int number = random.nextInt(2 + step / 2000) - 1;
             PartitionEntity partition = new PartitionEntity(topic, number, PartitionState.UNKNOWN, null);
             assertSame(map.get(partition.key()), index.get(id.mostSignificant(), id.leastSignificant(), number), "step " + step);
-            changes.clear();
-            changes.add(id.mostSignificant(), id.leastSignificant(), number, Packed.NONE, Packed.NONE);
-            index.guess(changes);
-            assertSame(map.get(partition.key()), index.get(changes, 0), "step " + step);
             if (random.nextInt(3) == 0) {
                 index.remove(partition);
                 map.remove(partition.key());
@@ -33,7 +28,6 @@ class PartitionIndexTest {
                 index.put(partition);
                 map.put(partition.key(), partition);
             }
-            assertSame(map.get(partition.key()), index.get(changes, 0), "a guess that is out of date, step " + step);
         }
     }
 }
