@@ -154,6 +154,31 @@ class LauncherTest {
     }
 
     @Test
+    void archivesThatNoBuildUsesAreRemoved() throws Exception {
+        run(project, Map.of(), "./kraft-audit");
+        Path cache = archive().getParent();
+        Path otherBuild = Files.writeString(folder.resolve("other.version"), "0.0.9\n");
+        String java = folder.resolve("jdk").toString();
+        Map<String, String> notes = Map.of("used", otherBuild + "\n0.0.9\n" + java,
+            "upgraded", otherBuild + "\n0.0.8\n" + java, "uninstalled", folder.resolve("gone") + "\n0.0.9\n" + java,
+            "javaless", otherBuild + "\n0.0.9\n" + folder.resolve("gone"));
+        for (String key : notes.keySet()) {
+            Files.writeString(cache.resolve("launcher." + key + ".for"), notes.get(key) + "\n");
+            Files.writeString(cache.resolve("launcher." + key + ".window.jsa"), "");
+        }
+        Files.writeString(cache.resolve("launcher.recent.window.jsa"), "");
+        Files.setLastModifiedTime(Files.writeString(cache.resolve("launcher.old.window.jsa"), ""), FileTime.fromMillis(0));
+
+        Files.writeString(cache.resolve("launcher.version"), "the next version\n");
+        run(project, Map.of(), "./kraft-audit");
+        try (Stream<Path> files = Files.list(cache)) {
+            List<String> left = files.map(file -> file.getFileName().toString().replaceAll("\\d+-\\d+", "OWN"))
+                .filter(name -> name.endsWith(".jsa")).sorted().toList();
+            assertEquals(List.of("launcher.OWN.jsa", "launcher.recent.window.jsa", "launcher.used.window.jsa"), left);
+        }
+    }
+
+    @Test
     void aJarThatWasWrittenAgainGetsANewArchive() throws Exception {
         run(project, Map.of(), "./kraft-audit");
         Files.setLastModifiedTime(Files.writeString(archive(), "of the old jar"), FileTime.from(Instant.now().minusSeconds(60)));
