@@ -5,8 +5,8 @@ import kraftaudit.reader.capture.CapturedFile;
 /** How much of a file an audit reads. */
 public enum Reading {
     WHOLE("files of the metadata log, and the small files beside it", "every byte"),
-    FOLDER("partition folders", "the names of their files, two small files, and batch headers of the segments; no message"),
-    BATCH_HEADERS("segments of partitions", "batch headers; no message"),
+    FOLDER("partition folders", "the names of their files, two small files, and parts of the segments; no message"),
+    BATCH_HEADERS("segments of partitions", "batch headers, and after a crash the checksums of the last batches; no message"),
     LOG_LINES("text logs", "every line, from which only times, known events and cleaned error messages are taken"),
     SETTINGS("settings of nodes", "only the settings that hold no secret"),
     INDEX_ENTRIES("indexes", "single entries, to find the end of a log"),

@@ -67,7 +67,7 @@ final class AccessCommand extends CaptureCommand {
     @Option(names = "--principal", paramLabel = "NAME", description = "what this principal could do, such as alice or User:alice")
     private Optional<String> principal = Optional.empty();
 
-    @Option(names = "--host", paramLabel = "ADDRESS", description = "from this IP address")
+    @Option(names = "--host", paramLabel = "ADDRESS", description = "from this IP address; * is any address that no ACL names")
     private Optional<String> host = Optional.empty();
 
     @Option(names = "--operation", paramLabel = "OPERATION", split = ",", converter = OperationConverter.class,
@@ -75,7 +75,7 @@ final class AccessCommand extends CaptureCommand {
     private List<Operation> operations = List.of();
 
     @Option(names = "--at", paramLabel = "MOMENT", converter = MomentConverter.class,
-        description = "the answer at one moment (default end): " + Moment.HELP)
+        description = "the answer at this moment (default end)")
     private Optional<Moment> at = Optional.empty();
 
     @Option(names = "--since", paramLabel = "MOMENT", converter = MomentConverter.class,
@@ -128,13 +128,16 @@ final class AccessCommand extends CaptureCommand {
         return since.isPresent() || until.isPresent();
     }
 
+    private Optional<String> address() {
+        return host.filter(Hosts.ANY::equals).or(() -> host.flatMap(Hosts::canonical));
+    }
+
     private AccessQuery query() {
         List<Resource> resources = new ArrayList<>(cluster ? List.of(Resource.CLUSTER) : List.of());
         Map.of(ResourceType.TOPIC, topics, ResourceType.GROUP, groups, ResourceType.TRANSACTIONAL_ID, transactionalIds,
                 ResourceType.DELEGATION_TOKEN, tokens, ResourceType.USER, users)
             .forEach((type, names) -> names.forEach(name -> resources.add(Resource.named(type, name))));
-        return new AccessQuery(resources.stream().sorted().toList(), principal, host.flatMap(Hosts::canonical),
-            Set.copyOf(operations));
+        return new AccessQuery(resources.stream().sorted().toList(), principal, address(), Set.copyOf(operations));
     }
 
     @Override

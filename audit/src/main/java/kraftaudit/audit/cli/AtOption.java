@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** Asks for one high watermark instead of all. */
 final class AtOption {
     @Option(names = "--at", paramLabel = "MOMENT", converter = MomentConverter.class,
-        description = "the answer at one moment: " + Moment.HELP)
+        description = "the answer at this moment")
     private Optional<Moment> at = Optional.empty();
 
     /** Sentences about a time that the logs do not reach; none if all is well. */

@@ -58,7 +58,7 @@ import picocli.CommandLine.Option;
     "  kraft-audit audit --stopped --format json node1 node2 node3",
         "  kraft-audit audit --fail-on violation --profile my-profile.json node1",
         "  kraft-audit audit --at 02:13 /captures/incident-42",
-        "  kraft-audit audit --output case-42 --case \"Case 42\" --examiner \"A. Turing\" incident-42.tar.gz",
+        "  kraft-audit audit --output case-42 --case \"Case 42\" --examiner \"Platform team\" incident-42.tar.gz",
         "  kraft-audit audit --since 2026-10-01 --until 2026-12-31 --with-access --output q4 /captures",
         "  kraft-audit audit --each --jobs 8 --format csv /captures > all.csv"})
 final class AuditCommand extends CaptureCommand {

@@ -42,7 +42,7 @@ final class ChangesCommand extends CaptureCommand {
     @Mixin
     private FormatOption format;
     @Mixin
-    private WantedOptions wanted;
+    private MetadataFilter wanted;
 
     @Mixin
     private PeriodOptions period;

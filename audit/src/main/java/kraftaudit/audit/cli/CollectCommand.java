@@ -1,5 +1,6 @@
 package kraftaudit.audit.cli;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -72,6 +73,10 @@ final class CollectCommand implements Callable<Integer> {
         boolean toTerminal = out instanceof StandardOutput && Terminal.isStandardOutput();
         if (given.isEmpty() || toTerminal) {
             throw new WrongUsage("collect writes an archive: kraft-audit collect /var/lib/kafka > NODE.tar");
+        }
+        if (given.stream().noneMatch(path -> path.contains("/") || new File(path).exists())) {
+            throw new WrongUsage("'" + given.get(0) + "' is not a folder on this machine; to copy another node: "
+                + "kraft-audit collect | ssh NODE sh -s -- /var/lib/kafka > NODE.tar");
         }
         if (out instanceof StandardOutput && Files.isRegularFile(STANDARD_OUTPUT)) {
             closeToOthers();

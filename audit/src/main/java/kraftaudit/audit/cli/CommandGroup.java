@@ -4,9 +4,9 @@ import java.util.List;
 
 /** The groups in which the help and the manual list the commands. */
 enum CommandGroup {
-    START("Start here", "audit", "logs", "collect", "explain", "gui"),
-    ASK("Ask", "incidents", "changes", "state", "timeline", "disk", "voters", "describe", "access"),
-    REPAIR("Repair", "plan", "partitions", "compare", "recover"),
+    START("Start here", "audit", "voters", "logs", "collect", "gui"),
+    REPAIR("Repair a cluster", "plan", "partitions", "compare", "recover"),
+    ASK("Ask about one thing", "explain", "incidents", "changes", "state", "timeline", "disk", "describe", "access"),
     MORE("More", "verify", "dump", "rules", "schema", "completion", "man");
 
     private final String title;

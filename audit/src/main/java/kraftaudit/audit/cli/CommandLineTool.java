@@ -27,7 +27,6 @@ import kraftaudit.audit.report.Escape;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.shell.Formats;
-import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.audit.typed.ArgumentFiles;
 import kraftaudit.audit.typed.ZoneOption;
 import kraftaudit.audit.words.Zone;
@@ -42,22 +41,22 @@ public final class CommandLineTool {
 
     static {
         COMMANDS.put("audit", AuditCommand.class);
+        COMMANDS.put("voters", VotersCommand.class);
         COMMANDS.put("logs", LogsCommand.class);
         COMMANDS.put("collect", CollectCommand.class);
-        COMMANDS.put("explain", ExplainCommand.class);
         COMMANDS.put("gui", GuiCommand.class);
+        COMMANDS.put("plan", PlanCommand.class);
+        COMMANDS.put("partitions", PartitionsCommand.class);
+        COMMANDS.put("compare", CompareCommand.class);
+        COMMANDS.put("recover", RecoverCommand.class);
+        COMMANDS.put("explain", ExplainCommand.class);
         COMMANDS.put("incidents", IncidentsCommand.class);
         COMMANDS.put("changes", ChangesCommand.class);
         COMMANDS.put("state", StateCommand.class);
         COMMANDS.put("timeline", TimelineCommand.class);
         COMMANDS.put("disk", DiskCommand.class);
-        COMMANDS.put("voters", VotersCommand.class);
         COMMANDS.put("describe", DescribeCommand.class);
         COMMANDS.put("access", AccessCommand.class);
-        COMMANDS.put("plan", PlanCommand.class);
-        COMMANDS.put("partitions", PartitionsCommand.class);
-        COMMANDS.put("compare", CompareCommand.class);
-        COMMANDS.put("recover", RecoverCommand.class);
         COMMANDS.put("verify", VerifyCommand.class);
         COMMANDS.put("dump", DumpCommand.class);
         COMMANDS.put("rules", RulesCommand.class);
@@ -96,8 +95,8 @@ public final class CommandLineTool {
             "3 input unreadable or nothing found, 70 a fault of kraft-audit.", "",
             "Examples:",
             "  kraft-audit audit /captures/incident-42                   what is wrong, and what to do",
-            "  kraft-audit logs /var/log/kafka                           why a node stopped",
-            "  kraft-audit changes --at 02:13 /captures/incident-42      what happened then"})
+            "  kraft-audit voters /captures/incident-42                  the committed voters over time",
+            "  kraft-audit logs /var/log/kafka                           why a node stopped"})
     private static final class Root {
     }
 
@@ -223,7 +222,8 @@ public final class CommandLineTool {
         public int execute(CommandLine.ParseResult parsed) {
             if (isRoot(parsed.commandSpec().commandLine()) && !parsed.hasSubcommand() && !parsed.isUsageHelpRequested()
                 && !parsed.isVersionHelpRequested()) {
-                return usage(err, "a command is missing: " + String.join(", ", COMMANDS.keySet()) + " (--help tells more)");
+                return usage(err, "a command is missing, such as " + String.join(", ", CommandGroup.START.commands())
+                    + " (--help lists all of them)");
             }
             return Zone.within(ZoneOption.shown(parsed), () -> new CommandLine.RunLast().execute(parsed));
         }
@@ -269,12 +269,11 @@ public final class CommandLineTool {
             String word = unmatched.getUnmatched().get(0);
             boolean root = isRoot(unmatched.getCommandLine());
             if (word.startsWith("-")) {
-                line += Suggestions.didYouMean(word.replaceFirst("=.*", ""),
-                    unmatched.getCommandLine().getCommandSpec().optionsMap().keySet());
+                line += Slips.ofOption(word.replaceFirst("=.*", ""), unmatched.getCommandLine().getCommandSpec());
             } else if (root) {
                 line = "no command '" + word + "'" + (new File(word).exists()
                     ? "; to audit it: " + NextCommand.tool("") + " audit "
-                    + NextCommand.paths(List.of(Path.of(word))) : Suggestions.didYouMean(word, COMMANDS.keySet()));
+                    + NextCommand.paths(List.of(Path.of(word))) : Slips.ofCommand(word, COMMANDS.keySet()));
             }
         }
         return Character.toLowerCase(line.charAt(0)) + line.substring(1);

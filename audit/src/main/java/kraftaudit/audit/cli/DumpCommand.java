@@ -69,8 +69,8 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
     private List<Integer> epochs = List.of();
 
     @Option(names = "--type", paramLabel = "NAME", split = ",", completionCandidates = Candidates.RecordTypes.class,
-        description = "only records of these types, such as PARTITION_CHANGE or ConfigRecord, or the api key of a type without a "
-            + "name")
+        description = "only rows of these types, such as PARTITION_CHANGE, ConfigRecord, BATCH or DAMAGE, or the api key of a "
+            + "type without a name")
     private List<String> types = List.of();
 
     @Option(names = "--control", description = "only control records")

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import picocli.CommandLine;
@@ -15,6 +16,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Arranges the help: examples first, then the commands or options in groups, then the notes. */
 final class HelpLayout {
+    /** Stands once below the options of a command that takes moments. */
+    static final String MOMENTS = "A MOMENT is " + Moment.HELP + ".";
+
     /** In the footer of a command, this line and the indented ones below it are the examples. */
     private static final String EXAMPLES = "Examples:";
 
@@ -29,6 +33,7 @@ final class HelpLayout {
         sections.put("description", Help::description);
         sections.put("commands", HelpLayout::commands);
         sections.put("options", HelpLayout::options);
+        sections.put("moments", HelpLayout::moments);
         sections.put("notes", help -> lines(notes(help.commandSpec())));
         line.setHelpSectionMap(sections).setHelpSectionKeys(List.copyOf(sections.keySet()));
     }
@@ -44,6 +49,13 @@ final class HelpLayout {
         List<String> footer = List.of(command.usageMessage().footer());
         int blankBeforeExamples = footer.indexOf(EXAMPLES) - 1;
         return footer.subList(0, blankBeforeExamples);
+    }
+
+    private static String moments(Help help) {
+        if (help.commandSpec().options().stream().noneMatch(option -> option.paramLabel().equals("MOMENT"))) {
+            return "";
+        }
+        return "\n" + new Page(Style.PLAIN).line(0, 0, MOMENTS);
     }
 
     private static String lines(List<String> lines) {

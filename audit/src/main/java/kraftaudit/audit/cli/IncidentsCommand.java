@@ -38,7 +38,7 @@ final class IncidentsCommand extends CaptureCommand {
     private FormatOption format;
 
     @Mixin
-    private WantedOptions wanted;
+    private IncidentFilter wanted;
 
     @Mixin
     private PeriodOptions period;
@@ -73,12 +73,11 @@ final class IncidentsCommand extends CaptureCommand {
         Page page = new Page(output().style());
         for (CaptureHistory cluster : capture.clusters()) {
             Period part = period.of(cluster).withGap(cluster);
-            ChosenIncidents chosen = ChosenIncidents.of(capture.analysis(cluster).orThrow(), part, wanted.wanted())
-                .with(capture.textLogsOf(cluster));
+            ChosenIncidents chosen = wanted.choose(capture.analysis(cluster).orThrow(), part).with(capture.textLogsOf(cluster));
             List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
-                    (period.isGiven() ? part.given() : "") + (wanted.wanted().isAll() ? "" : " for these options"), details);
+                    (period.isGiven() ? part.given() : "") + (wanted.isAll() ? "" : " for these options"), details);
                 outside.forEach(sentence -> page.line(0, 2, sentence));
             } else {
                 tellOfMissing(outside);

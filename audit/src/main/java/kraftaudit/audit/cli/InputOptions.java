@@ -30,9 +30,10 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The input of every command that works on a capture. */
 final class InputOptions {
-    @Parameters(paramLabel = "PATH", arity = "0..*",
-        description = "log directories, folders of them, single files, or archives (zip, 7z, tar.*) of these; - is an archive "
-            + "on standard input")
+    static final String PATHS = "log directories, text logs, folders of them, single files, or archives (zip, 7z, tar.*) of "
+        + "these; - is standard input";
+
+    @Parameters(paramLabel = "PATH", arity = "0..*", description = PATHS)
     private List<Path> paths = List.of();
 
     @Option(names = "--profile", paramLabel = "NAME|FILE",

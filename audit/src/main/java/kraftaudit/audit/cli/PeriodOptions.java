@@ -15,11 +15,11 @@ import picocli.CommandLine.Option;
 /** The part of the log that a command looks at. */
 final class PeriodOptions {
     @Option(names = "--at", paramLabel = "MOMENT", converter = MomentConverter.class,
-        description = "only what was written at one moment: " + Moment.HELP + "; it means that whole minute")
+        description = "only what was written at this moment; 02:13 means that whole minute")
     private Optional<Moment> at = Optional.empty();
 
     @Option(names = "--since", paramLabel = "MOMENT", converter = MomentConverter.class,
-        description = "the first moment: " + Moment.FORMS)
+        description = "the first moment")
     private Optional<Moment> since = Optional.empty();
 
     @Option(names = "--until", paramLabel = "MOMENT", converter = MomentConverter.class,

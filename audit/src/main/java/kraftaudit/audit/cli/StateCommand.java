@@ -41,10 +41,10 @@ final class StateCommand extends CaptureCommand {
     @Mixin
     private FormatOption format;
     @Mixin
-    private WantedOptions wanted;
+    private MetadataFilter wanted;
 
     @Option(names = "--at", paramLabel = "MOMENT", converter = MomentConverter.class,
-        description = Moment.HELP + " (default end)")
+        description = "the state at this moment (default end)")
     private Moment at = Moment.END;
 
     @Option(names = "--details", description = "text: a row for every value")

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import kraftaudit.audit.dump.RowType;
 import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.reader.record.Schemas;
 
@@ -22,6 +24,7 @@ final class TypeNames {
     static Set<Integer> keys(List<String> names, Schemas schemas) throws WrongUsage {
         Map<String, Integer> known = new HashMap<>();
         schemas.typeNames().forEach((key, name) -> known.put(plain(name), key));
+        Stream.of(RowType.values()).forEach(row -> known.put(row.name(), row.key()));
         Set<Integer> keys = new HashSet<>();
         for (String name : names) {
             if (name.matches("[0-9]{1,5}")) {

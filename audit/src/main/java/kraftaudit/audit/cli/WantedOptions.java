@@ -1,24 +1,14 @@
 package kraftaudit.audit.cli;
 
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.replay.state.Kind;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** Which part of the cluster's metadata to show. */
-final class WantedOptions {
-    @Option(names = "--kind", paramLabel = "KIND", split = ",", converter = KindConverter.class,
-        description = "only these: ${COMPLETION-CANDIDATES}")
-    private List<Kind> kinds = List.of();
-
+abstract class WantedOptions {
     @Option(names = {"--name", "--topic"}, paramLabel = "GLOB",
         description = "only things with this name, which can have * and ? in it; the name of a topic also finds its partitions, "
             + "its settings and the ACLs that apply to it")
@@ -32,18 +22,10 @@ final class WantedOptions {
         description = "only ACLs, quotas, credentials and tokens of this user, such as alice or User:alice")
     private Optional<String> principal = Optional.empty();
 
-    /** Takes singular and plural: {@code acl} and {@code acls}. */
-    static final class KindConverter implements ITypeConverter<Kind> {
-        @Override
-        public Kind convert(String value) {
-            String one = value.strip().toLowerCase(Locale.ROOT).replaceFirst("s$", "");
-            return Stream.of(Kind.values()).filter(kind -> kind.toString().equals(one)).findFirst()
-                .orElseThrow(() -> new TypeConversionException("expected one of "
-                + Stream.of(Kind.values()).map(Kind::toString).collect(Collectors.joining(", ")) + ", got '" + value + "'"));
-        }
-    }
+    /** What {@code --kind} has named. Its values depend on the command. */
+    abstract Set<Kind> kinds();
 
     Wanted wanted() {
-        return new Wanted(Set.copyOf(kinds), name, broker.map(OptionalInt::of).orElse(OptionalInt.empty()), principal);
+        return new Wanted(kinds(), name, broker.map(OptionalInt::of).orElse(OptionalInt.empty()), principal);
     }
 }

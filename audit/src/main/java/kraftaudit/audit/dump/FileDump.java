@@ -50,7 +50,7 @@ final class FileDump {
         if (emptyThere) {
             dump.heading(file);
             headed = true;
-        } else if (wanted.everyRecord()) {
+        } else if (wanted.rows(RowType.FILE)) {
             heading();
         }
         if (wanted.to() < Long.MAX_VALUE) {
@@ -131,7 +131,7 @@ final class FileDump {
     }
 
     private void heading() throws OutputFailed {
-        if (!headed && (wanted.everyRecord() || dump.options().format() == DumpOptions.Format.TEXT)) {
+        if (!headed && (wanted.rows(RowType.FILE) || dump.options().format() == DumpOptions.Format.TEXT)) {
             dump.heading(file);
         }
         headed = true;

@@ -94,7 +94,7 @@ final class Rendering implements Runnable {
         if (!wanted.batch(batches)) {
             return;
         }
-        boolean batchShown = place.resumes() || wanted.everyRecord();
+        boolean batchShown = place.resumes() || wanted.rows(RowType.BATCH);
         if (batchShown) {
             lines.batch(out, batches, place);
         }

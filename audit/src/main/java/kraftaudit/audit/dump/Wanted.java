@@ -31,6 +31,11 @@ record Wanted(DumpOptions options, long from, long to, OptionalLong position, bo
             && (position.isEmpty() || holds(batch.batchPosition(), batch.batchLength()));
     }
 
+    /** Whether rows of this type are shown even where no record is. */
+    boolean rows(RowType type) {
+        return everyRecord || options.keys().contains(type.key());
+    }
+
     /** Whether a record of such a batch is shown, as far as its commit status does not matter. */
     boolean record(Batches record) {
         return everyRecord || recordOfMany(record);

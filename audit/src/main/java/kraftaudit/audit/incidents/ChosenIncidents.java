@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
@@ -44,6 +45,12 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
     /** The same incidents, with the causes that these text logs state. */
     public ChosenIncidents with(TextLogs logs) {
         return new ChosenIncidents(cluster, coverage, assumedMinIsr, incidents, changes, replicas, logs);
+    }
+
+    /** Without the incidents that fail a test. */
+    public ChosenIncidents only(Predicate<Incident> wanted) {
+        return new ChosenIncidents(cluster, coverage, assumedMinIsr, incidents.stream().filter(wanted).toList(), changes,
+            replicas, textLogs);
     }
 
     private static boolean overlaps(Incident incident, Period period, long to) {

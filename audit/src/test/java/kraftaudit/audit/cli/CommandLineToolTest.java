@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -43,7 +44,7 @@ class CommandLineToolTest {
 
     @Test
     void wrongUsage() {
-        assertUsage("a command is missing: audit, logs, " + run().err().split("audit, logs, ")[1].strip());
+        assertUsage("a command is missing, such as audit, voters, logs, collect, gui (--help lists all of them)");
         assertUsage("missing required parameter: 'PATH'", "audit");
         assertUsage("missing required parameter: 'PATH'", "voters", "--at", "3");
         assertUsage("unknown option: '--formt'; did you mean --format?", "audit", "--formt", "csv", STATIC);
@@ -186,10 +187,8 @@ class CommandLineToolTest {
     /** The list of commands in the help has a line of help for each. */
     @Test
     void everyCommandIsExplained() {
-        String[] commands = run().err().replaceAll("(?s).*missing: (.*) \\(--help.*", "$1").split(", ");
-        assertTrue(commands.length >= 4, run().err());
         String help = run("--help").out();
-        for (String command : commands) {
+        for (String command : CommandLineTool.whole().getSubcommands().keySet()) {
             assertTrue(help.lines().anyMatch(l -> l.matches("  " + command + " +\\S.*")), command + " in " + help);
         }
     }

@@ -60,6 +60,8 @@ class ReferenceTest {
             page.append("| %s | %s |\n".formatted(group.title(), links));
         }
         page.append("\nWithout a command, `--version` (`-V`) prints the version and `--help` (`-h`) the list of commands.\n");
+        page.append("\nUnless a command says otherwise, its PATHs are ").append(GeneratedPage.cell(InputOptions.PATHS))
+            .append(".\n\n").append(HelpLayout.MOMENTS).append('\n');
         commands.forEach((name, command) -> command(name, command.getCommandSpec()));
         COMMON.forEach(this::commonOptions);
         GeneratedPage.check("reference.md", page.toString());
@@ -72,25 +74,30 @@ class ReferenceTest {
         HelpLayout.examples(command).forEach(example -> page.append(example.strip()).append('\n'));
         page.append("```\n").append(TABLE);
         command.positionalParameters().stream().filter(parameter -> !parameter.hidden())
+            .filter(parameter -> !List.of(parameter.description()).contains(InputOptions.PATHS))
             .forEach(parameter -> row(parameter.paramLabel(), parameter));
         OptionGroup.OWN.options(command).forEach(this::row);
         for (OptionGroup group : COMMON) {
-            String names = group.options(command).stream().map(option -> "`" + option.longestName() + "`")
-                .collect(Collectors.joining(", "));
+            List<String> names = group.options(command).stream().map(option -> "`" + option.longestName() + "`").toList();
             if (!names.isEmpty()) {
                 String anchor = group.title().toLowerCase(Locale.ROOT).replace(' ', '-');
-                page.append("| [%s](#%s) | %s |\n".formatted(group.title(), anchor, names));
+                String which = names.size() == common(group).size() ? "all of them" : String.join(", ", names);
+                page.append("| [%s](#%s) | %s |\n".formatted(group.title(), anchor, which));
             }
         }
     }
 
-    private void commonOptions(OptionGroup group) {
+    private Map<String, OptionSpec> common(OptionGroup group) {
         Map<String, OptionSpec> options = new TreeMap<>();
         for (CommandLine command : commands.values()) {
             group.options(command.getCommandSpec()).forEach(option -> options.put(option.longestName(), option));
         }
+        return options;
+    }
+
+    private void commonOptions(OptionGroup group) {
         page.append("\n## ").append(group.title()).append('\n').append(TABLE);
-        options.values().forEach(this::row);
+        common(group).values().forEach(this::row);
     }
 
     private void row(OptionSpec option) {

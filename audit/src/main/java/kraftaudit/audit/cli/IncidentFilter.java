@@ -1,0 +1,62 @@
+package kraftaudit.audit.cli;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.changes.Wanted;
+import kraftaudit.audit.incidents.ChosenIncidents;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Kind;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The filter of {@code incidents}, whose {@code --kind} takes a kind of incident, or a kind of thing that it affects. */
+final class IncidentFilter extends WantedOptions {
+    @Option(names = "--kind", paramLabel = "KIND", split = ",", converter = Converter.class, completionCandidates = Values.class,
+        description = "only incidents of these kinds, or about these things: ${COMPLETION-CANDIDATES}")
+    private List<Enum<?>> given = List.of();
+
+    static final class Values implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.concat(Stream.of(Incident.Type.values()), Stream.of(Kind.values())).map(Object::toString).iterator();
+        }
+    }
+
+    static final class Converter implements ITypeConverter<Enum<?>> {
+        @Override
+        public Enum<?> convert(String value) {
+            String name = value.strip().replace('-', '_');
+            Optional<Enum<?>> type = Stream.<Enum<?>>of(Incident.Type.values())
+                .filter(known -> known.name().equalsIgnoreCase(name)).findFirst();
+            return type.or(() -> MetadataFilter.KindConverter.find(value)).orElseThrow(() ->
+                new TypeConversionException("expected one of " + String.join(", ", new Values()) + ", got '" + value + "'"));
+        }
+    }
+
+    @Override
+    Set<Kind> kinds() {
+        return given.stream().filter(Kind.class::isInstance).map(Kind.class::cast).collect(Collectors.toSet());
+    }
+
+    boolean isAll() {
+        return given.isEmpty() && wanted().isAll();
+    }
+
+    ChosenIncidents choose(Analysis analysis, Period period) {
+        Wanted wanted = wanted();
+        ChosenIncidents aboutThings = ChosenIncidents.of(analysis, period, wanted);
+        if (given.stream().noneMatch(Incident.Type.class::isInstance)) {
+            return aboutThings;
+        }
+        Set<Incident> also = wanted.kinds().isEmpty() ? Set.of() : Set.copyOf(aboutThings.incidents());
+        return ChosenIncidents.of(analysis, period, new Wanted(Set.of(), wanted.name(), wanted.broker(), wanted.principal()))
+            .only(incident -> given.contains(incident.type()) || also.contains(incident));
+    }
+}

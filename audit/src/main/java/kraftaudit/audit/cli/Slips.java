@@ -1,0 +1,62 @@
+package kraftaudit.audit.cli;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+import kraftaudit.audit.shell.Suggestions;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Hints for words that other tools have taught people to type. Each hint continues a message, and is empty if there is none. */
+final class Slips {
+    /** What people call a command, and the command that does it here. */
+    private static final Map<String, String> COMMANDS = Map.ofEntries(Map.entry("check", "audit"), Map.entry("analyze", "audit"),
+        Map.entry("status", "audit"), Map.entry("report", "audit --output DIR"), Map.entry("quorum", "voters"),
+        Map.entry("fix", "plan"), Map.entry("repair", "plan"), Map.entry("restore", "recover"), Map.entry("diff", "compare"),
+        Map.entry("acls", "access"), Map.entry("topics", "state --kind topic"), Map.entry("history", "changes"),
+        Map.entry("version", "--version"));
+
+    /** What people call an option, and its name here. */
+    private static final Map<String, String> OPTIONS = Map.of("--from", "--since", "--to", "--until", "--out", "--output",
+        "--all", "--details", "--node", "--broker", "--user", "--principal", "--partition", "--name", "--timezone", "--zone",
+        "--offset", "--at", "--dry-run", "--plan");
+
+    private Slips() {
+    }
+
+    static String ofCommand(String word, Collection<String> commands) {
+        return COMMANDS.containsKey(word) ? meant(COMMANDS.get(word)) : Suggestions.didYouMean(word, commands);
+    }
+
+    static String ofOption(String word, CommandSpec command) {
+        Map<String, OptionSpec> options = command.optionsMap();
+        String name = word.replaceFirst("^-+", "");
+        if (options.containsKey("--format") && takes(options.get("--format"), name)) {
+            return meant("--format " + name);
+        }
+        if (word.equals("--no-color") && options.containsKey("--color")) {
+            return meant("--color never");
+        }
+        if (List.of("--html", "--pdf").contains(word)) {
+            return "; `kraft-audit audit --output DIR` writes report.html, which a browser can print";
+        }
+        if (List.of("--bootstrap-server", "--bootstrap-controller").contains(word)) {
+            return "; kraft-audit never connects to a cluster, so give it copies of the log directories (see collect --help)";
+        }
+        if (List.of("--files", "--snapshot", "--directory", "--log-dir", "--path").contains(word)) {
+            return "; give the files or folders without an option";
+        }
+        Optional<String> synonym = Optional.ofNullable(OPTIONS.get(word)).filter(options::containsKey);
+        return synonym.map(Slips::meant).orElseGet(() -> Suggestions.didYouMean(word, options.keySet()));
+    }
+
+    private static boolean takes(OptionSpec option, String value) {
+        return StreamSupport.stream(option.completionCandidates().spliterator(), false).anyMatch(value::equalsIgnoreCase);
+    }
+
+    private static String meant(String words) {
+        return "; did you mean " + words + "?";
+    }
+}

@@ -1,0 +1,11 @@
+package kraftaudit.audit.dump;
+
+/** The rows of a dump that are not records. Damage and zeros are shown under every filter, so asking for them hides the rest. */
+public enum RowType {
+    FILE, BATCH, DAMAGE, ZEROS;
+
+    /** What stands for it among {@link DumpOptions#keys}. No record has such a key. */
+    public int key() {
+        return Integer.MIN_VALUE + 1 + ordinal();
+    }
+}
