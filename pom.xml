@@ -386,6 +386,34 @@
 
   <profiles>
     <profile>
+      <!-- The tests to run while working: mvn -B -Pquick package -pl audit -am -->
+      <id>quick</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*CasesTest.java</include>
+                <include>kraftaudit/reader/*Test.java</include>
+                <include>kraftaudit/reader/capture/*Test.java</include>
+                <include>kraftaudit/reader/batch/BatchesTest.java</include>
+                <include>kraftaudit/replay/HistoriesTest.java</include>
+                <include>kraftaudit/replay/SamplesTest.java</include>
+                <include>kraftaudit/audit/DocumentationTest.java</include>
+                <include>kraftaudit/audit/SourcesTest.java</include>
+                <include>kraftaudit/audit/answers/*Test.java</include>
+                <include>kraftaudit/audit/rules/CatalogueTest.java</include>
+                <include>kraftaudit/audit/rules/MutantsTest.java</include>
+                <include>kraftaudit/audit/cli/ReferenceTest.java</include>
+                <include>kraftaudit/audit/cli/ShownOutputTest.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The library as a Maven repository wants it: mvn -Ppublish deploy -pl reader,replay,audit -am -->
       <id>publish</id>
       <build>
