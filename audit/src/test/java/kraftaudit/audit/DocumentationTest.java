@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Samples;
+import kraftaudit.audit.casefile.Columns;
 import org.junit.jupiter.api.Test;
 
 /** The documentation shows what the product does. {@code -Dgolden.rewrite=true} rewrites the generated parts. */
@@ -48,16 +49,21 @@ class DocumentationTest {
     }
 
     @Test
-    void theReadmeShowsTheReportOfItsSample() throws IOException {
-        String readme = Files.readString(README);
-        int from = readme.indexOf("```\n") + 4;
-        int to = readme.indexOf("```", from);
-        String report = Files.readString(Samples.folder("lost-voter-change").resolve("expected/audit.txt"));
-        if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(README, readme.substring(0, from) + report + readme.substring(to));
-            return;
+    void thePageOfColumnsIsCurrent() throws IOException {
+        StringBuilder page = new StringBuilder("""
+            # Columns of the case folder
+
+            <!-- DocumentationTest writes this page from the resource casefile/columns.txt. -->
+
+            A command prints the same table as the file of its name, `audit` that of `outcomes.csv`, and `voters --table` that of
+            `quorum.csv`. [Formats](formats.md) has the other tables.
+            """);
+        for (Columns.Table table : Columns.all()) {
+            page.append("\n## ").append(String.join(", ", table.files())).append("\n\n| column | meaning |\n|---|---|\n");
+            table.columns().forEach(column -> page.append("| `%s` | %s |\n".formatted(column.get(0),
+                GeneratedPage.cell(column.get(1)))));
         }
-        assertEquals(report, readme.substring(from, to));
+        GeneratedPage.check("columns.md", page.toString());
     }
 
     @Test

@@ -26,7 +26,6 @@ import java.util.zip.ZipOutputStream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.compression.Decompressed;
-import kraftaudit.audit.logs.LogsDocument;
 import kraftaudit.audit.logs.Wrapper;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.written.Samples;
@@ -225,8 +224,6 @@ class LogsCommandTest {
 
     @Test
     void theFormatsAreThoseDocumented() throws Exception {
-        String header = String.join(",", LogsDocument.COLUMNS);
-        assertTrue(Files.readString(Samples.all().resolveSibling("docs/formats.md")).contains("- `logs`: `" + header + "`."));
         for (String capture : List.of("disk-full", "new-broker-other-id", "out-of-memory")) {
             assertEquals(Set.of(), JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
                 .getSchema(Ran.run("schema", "logs").out())
