@@ -153,7 +153,7 @@ class QuestionsTest {
 
         assertTrue(opened.shows("summary", "What to do").contains("1.\nKeep nodes 1, 2 and 3 stopped"));
         opened.run(() -> ((Button) opened.window().lookup("#summary .copy-command")).fire());
-        assertTrue(clipboard().matches("\\S+ partitions .*power-loss-before.tar.xz'? --output fix"), clipboard());
+        assertTrue(clipboard().matches("\\S+ plan .*power-loss-before.tar.xz'? --output fix"), clipboard());
         opened.settle();
         assertEquals(List.of(), cutOff());
 
