@@ -36,7 +36,8 @@ final class LogDirectory implements AutoCloseable {
             identity.load(in);
         }
         boolean isNode = node.equals(identity.getProperty("node.id", identity.getProperty("broker.id", "")).strip());
-        if (!isNode && directoryId.isEmpty() || !matches(identity, "cluster.id", clusterId) || !matches(identity, "directory.id", directoryId)) {
+        boolean isDirectory = directoryId.isEmpty() ? isNode : matches(identity, "directory.id", directoryId);
+        if (!isDirectory || !matches(identity, "cluster.id", clusterId)) {
             throw new Refusal(path + " is not the log directory of node " + node + " that was audited");
         }
     }

@@ -137,7 +137,8 @@ final class Writes {
         PosixFileAttributes folder = Files.readAttributes(file.toAbsolutePath().getParent(), PosixFileAttributes.class);
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         String permissions = PosixFilePermissions.toString(folder.permissions());
-        view.setPermissions(PosixFilePermissions.fromString(Files.isDirectory(file) ? permissions : permissions.replace('x', '-')));
+        String wanted = Files.isDirectory(file) ? permissions : permissions.replace('x', '-');
+        view.setPermissions(PosixFilePermissions.fromString(wanted));
         if (Files.getAttribute(file, "unix:uid").equals(0)) {
             view.setGroup(folder.group());
             view.setOwner(folder.owner());

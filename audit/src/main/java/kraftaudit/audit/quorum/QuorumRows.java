@@ -66,13 +66,15 @@ final class QuorumRows {
         List<QuorumRow> rows = new ArrayList<>();
         NavigableSet<Long> borders = borders();
         for (VoterSpan span : main.spans()) {
-            long first = span.from();
-            while (first <= span.to()) {
-                Long next = borders.higher(first);
-                long last = next == null ? span.to() : Math.min(span.to(), next - 1);
-                append(rows, span, first, last);
-                first = last + 1;
+            if (span.from() > span.to()) {
+                continue;
             }
+            long first = span.from();
+            for (long border : borders.subSet(span.from(), false, span.to(), true)) {
+                append(rows, span, first, border - 1);
+                first = border;
+            }
+            append(rows, span, first, span.to());
         }
         List<QuorumRow> dated = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {

@@ -26,7 +26,7 @@ final class EarlierRepairs {
         List<Problem> found = new ArrayList<>();
         List<BrokerCopy> blocked = analysis.replicas().nodes().stream()
             .filter(node -> BrokerCopy.history(node.node(), analysis.cluster()).filter(BrokerCopy::isBlocked).isPresent())
-                .toList();
+            .toList();
         blocked.forEach(node -> found.add(Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node,
             "a repair was begun there and not finished", CrashChecks.FOLLOW_THE_PLAN).assessed(assessment -> assessment
                 .because("The file " + MetadataRepair.BLOCK
@@ -38,8 +38,7 @@ final class EarlierRepairs {
 
     private static Problem done(Analysis analysis, Event.ProducerIds mark) {
         String what = "kraft-audit's repair after the crash at " + TimeWords.second(mark.at().timestamp())
-            + " is in the metadata "
-            + "log, in epoch " + mark.at().epoch();
+            + " is in the metadata log, in epoch " + mark.at().epoch();
         Assessment assessment = Assessment.of(Urgency.OVER, mark, what + ".").at(mark.at().timestamp())
             .because("It let only complete replicas lead. Kafka may call the first elections after it unclean, but they lose "
                 + "nothing.");

@@ -122,9 +122,9 @@ final class MissingMessages {
         List<Replica> folders = names.stream().map(witnesses::get).filter(Objects::nonNull).toList();
         String what = clause.formatted(Names.some(names.stream()));
         String offsets = OffsetWords.all(losses);
-        Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(names.size() <= NAMED
-            ? what + ": " + offsets
-            : what)).affecting(names).about(folders.stream().map(Replica::broker).distinct().sorted().toList())
+        String summary = names.size() <= NAMED ? what + ": " + offsets : what;
+        Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(summary)).affecting(names)
+            .about(folders.stream().map(Replica::broker).distinct().sorted().toList())
             .shownBy(folders.stream().map(Replica::place).toList())
             .because(names.size() <= NAMED ? List.of() : List.of("Missing: " + OffsetWords.some(losses) + "."))
             .because(OffsetWords.meaning(names));

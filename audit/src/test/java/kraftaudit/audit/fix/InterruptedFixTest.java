@@ -40,7 +40,8 @@ class InterruptedFixTest {
         Path script = folder.resolve("fix/fix.sh");
         return Files.readString(script).replace("\\\n", "").replace("\"$FIX\"", script.getParent().toString()).lines()
             .map(String::strip).filter(line -> line.startsWith("program " + node + "-"))
-            .map(line -> Stream.of(line.split(" +")).skip(1).map(word -> word.equals("''") ? "" : word).toList()).distinct().toList();
+            .map(line -> Stream.of(line.split(" +")).skip(1).map(word -> word.equals("''") ? "" : word).toList())
+            .distinct().toList();
     }
 
     private static int run(Path machine, List<String> call, Writes.Hook hook) {
