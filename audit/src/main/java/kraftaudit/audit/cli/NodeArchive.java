@@ -30,7 +30,9 @@ final class NodeArchive {
 
     /** Returns the exit code of the script. */
     int write(String script, List<String> arguments, OutputStream out) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder(Stream.concat(Stream.of("sh", "-s", "--"), arguments.stream()).toList()).start();
+        ProcessBuilder command = new ProcessBuilder(Stream.concat(Stream.of("sh", "-s", "--"), arguments.stream()).toList());
+        command.environment().put("KRAFT_AUDIT_LISTS", "yes");
+        Process shell = command.start();
         Thread complaints = new Thread(() -> shell.errorReader(StandardCharsets.UTF_8).lines().forEach(this::tell));
         complaints.start();
         try (TarArchiveInputStream in = new TarArchiveInputStream(shell.getInputStream(), StandardCharsets.UTF_8.name())) {
@@ -64,7 +66,7 @@ final class NodeArchive {
             written.setSize(entry.getSize());
             InputStream content = in;
             if (entry.getName().endsWith("/" + LISTING)) {
-                byte[] listing = verified(entry.getName(), new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                byte[] listing = verified(entry.getName());
                 written.setSize(listing.length);
                 content = new ByteArrayInputStream(listing);
             }
@@ -76,10 +78,10 @@ final class NodeArchive {
         buffered.flush();
     }
 
-    private byte[] verified(String name, String listing) throws IOException {
+    private byte[] verified(String name) throws IOException {
         Path directory = Path.of("/" + name).getParent();
         AtomicLong told = new AtomicLong(System.nanoTime());
-        return VerifiedListing.of(listing, directory, percent -> {
+        return VerifiedListing.of(directory, percent -> {
             long last = told.get();
             long now = System.nanoTime();
             if (now - last > TELL_EVERY_NANOS && told.compareAndSet(last, now)) {

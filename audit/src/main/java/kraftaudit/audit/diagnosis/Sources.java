@@ -19,6 +19,8 @@ import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.DiskContents;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.cluster.Coverage.Extent;
@@ -100,11 +102,16 @@ public final class Sources {
             read.examined() + " (Kafka " + English.and(releases) + ")", read.missing(), read.toAdd());
     }
 
+    /** The shell script of {@code collect} reads no segment, so it does not know where a log ends. */
+    private static boolean isOnlyListed(NodeCopy node) {
+        return node.disks().stream().map(Disk::contents).filter(DiskContents::listed)
+            .flatMap(contents -> contents.folders().stream()).anyMatch(folder -> !folder.log().exact());
+    }
+
     private Examined partitionFolders() {
         List<NodeCopy> copies = analysis.nodes().stream().filter(NodeCopy::hasFolders).toList();
         List<String> limits = new ArrayList<>();
-        List<Integer> listed = copies.stream().filter(node -> node.disks().stream().anyMatch(disk -> disk.contents().listed()))
-            .map(NodeCopy::id).toList();
+        List<Integer> listed = copies.stream().filter(Sources::isOnlyListed).map(NodeCopy::id).toList();
         List<Integer> excerpts = copies.stream().map(NodeCopy::id).filter(analysis.replicas()::isExcerpt).toList();
         List<Integer> partly = analysis.replicas().nodes().stream().filter(Sources::lacksLogDirectory).map(BrokerCopy::id)
             .toList();

@@ -243,10 +243,14 @@ small() {
     [ -f "$1/$2" ] || return 0
     [ -r "$1/$2" ] || { echo "unread $2"; return; }
     printf '%s ' "$2"
+    lines=
     while IFS= read -r line || [ -n "$line" ]; do
+        lines=some
         case $line in 'version: '[0-9] | 'topic_id: '??????????????????????) ;; *[!0-9\ ]*) line=? ;; esac
         printf '%s|' "$line"
     done <"$1/$2"
+    # A shell skips zeros, so a file that a crash has filled with them would look empty.
+    [ -n "$lines" ] || [ ! -s "$1/$2" ] || printf '?|'
     echo
 }
 
@@ -284,6 +288,8 @@ timestamps() {
 
 # partitions: lists the folders of the current log directory, with one process for each
 partitions() {
+    # "kraft-audit collect PATH" fills this listing in itself.
+    [ -z "${KRAFT_AUDIT_LISTS-}" ] || return 0
     echo "kraft-audit partitions 1"
     cd "$directory" || return
     for each in ./* ./.[!.]*; do

@@ -66,6 +66,9 @@ class ManualTest {
             Ran.run("audit", "--output", folder.resolve(word).toString(), real("", "COPIES"));
             return folder.resolve(word).toString();
         }
+        if (word.equals("copies")) {
+            return real(before, "COPIES");
+        }
         if (word.equals("LOGS")) {
             return ROOT.resolve("audit/src/test/logs/disk-full").toString();
         }

@@ -13,12 +13,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
-import org.junit.jupiter.api.condition.OS;
 import kraftaudit.audit.Captures;
+import kraftaudit.audit.quote.Shell;
 import kraftaudit.audit.diagnosis.Nodes;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
@@ -27,6 +29,7 @@ import kraftaudit.replay.crash.Step;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -199,6 +202,40 @@ class SecondDefectTest {
     @DisabledOnOs(OS.WINDOWS)
     void verifiedArchivesGiveTheRepairOfTheWholeDirectories(String name, @TempDir Path archives) throws Exception {
         Captures.unpack(crash(name), folder);
+        collect(archives);
+        assertEquals(summaries(folder), summaries(archives));
+    }
+
+    /** Real Kafka took the log directory offline for such a file. A shell does not see zeros when it reads one. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4})
+    @DisabledOnOs(OS.WINDOWS)
+    void verifiedArchivesShowZerosInASmallFile(int soundBytes, @TempDir Path archives) throws Exception {
+        Captures.unpack(crash("two-half-replicas"), folder);
+        Path epochs = folder.resolve("node1/data/orders-0/leader-epoch-checkpoint");
+        byte[] bytes = Files.readAllBytes(epochs);
+        Arrays.fill(bytes, soundBytes, bytes.length, (byte) 0);
+        Files.write(epochs, bytes);
+        collect(archives);
+        has(plan(archives, "--stopped"), "Move the damaged files away");
+        assertEquals(summaries(folder), summaries(archives));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void theScriptAndTheProgramListFoldersAlike(@TempDir Path archives) throws Exception {
+        Captures.unpack(crash("two-half-replicas"), folder);
+        Files.write(folder.resolve("node1/data/orders-0/leader-epoch-checkpoint"), new byte[8]);
+        collect(archives);
+        Files.writeString(archives.resolve("collect.sh"), Ran.run("collect").out());
+        String listing = "tar -xOf %s --wildcards '*partitions.txt' | grep -Ev '^(verified|flaw|head|tail) '";
+        assertEquals(0, Shell.run("sh", archives, Map.of("NODE", folder.resolve("node1").toString()),
+            "sh collect.sh \"$NODE\" >script.tar && " + listing.formatted("script.tar") + " >script && "
+                + listing.formatted("node1.tar") + " >program").code());
+        assertEquals(Files.readString(archives.resolve("script")), Files.readString(archives.resolve("program")));
+    }
+
+    private void collect(Path archives) throws IOException {
         for (String node : List.of("node1", "node2", "node3")) {
             StringWriter err = new StringWriter();
             try (OutputStream out = Files.newOutputStream(archives.resolve(node + ".tar"))) {
@@ -206,7 +243,6 @@ class SecondDefectTest {
                     new PrintWriter(err), Terminal.NONE), err::toString);
             }
         }
-        assertEquals(summaries(folder), summaries(archives));
     }
 
     /** The diagnoses about messages, and the steps. */
@@ -218,6 +254,7 @@ class SecondDefectTest {
                 lines.add(diagnosis.get("summary").asText() + diagnosis.get("cause").asText() + diagnosis.get("partitions"));
             }
         }
-        return lines;
+        // An archive names its files by their whole path on the node.
+        return lines.stream().map(line -> line.replaceAll("node\\d\\.tar\\S*?(?=node\\d/)", "")).toList();
     }
 }

@@ -185,7 +185,7 @@ class SettingsFormsTest {
         append("log.dirs=" + directories.replace("@", folder.toRealPath().toString()));
         Files.writeString(folder.resolve("collect.sh"), Ran.run("collect").out());
         assertEquals(code, Shell.run("sh", folder, Map.of(), "sh collect.sh capture/node11 " + argument + " >n.tar").code());
-        String said = Ran.run("audit", folder.resolve("n.tar").toString()).flat();
+        String said = Ran.run("audit", "--details", folder.resolve("n.tar").toString()).flat();
         assertTrue(said.contains(words) && said.contains("N01"), said);
     }
 

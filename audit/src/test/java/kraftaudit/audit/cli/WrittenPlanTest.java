@@ -32,7 +32,7 @@ class WrittenPlanTest {
     @Test
     void foldersWithOnlyMessagesOfAnOldFormatGetTheirNamesBack() throws IOException {
         String script = Files.readString(fix.resolve("fix.sh"));
-        assertTrue(script.contains("-stray ./v1-0") && script.contains("-stray ./v1tiny-0"), script);
+        assertTrue(script.contains("-stray v1-0 ") && script.contains("-stray v1tiny-0\n"), script);
     }
 
     @Test

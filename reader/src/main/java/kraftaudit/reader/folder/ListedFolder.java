@@ -15,6 +15,7 @@ public final class ListedFolder {
     private final Map<String, byte[]> smallFiles = new HashMap<>();
     private final List<String> unread = new ArrayList<>();
     private final List<File> files = new ArrayList<>();
+    private final List<Flaw> flaws = new ArrayList<>();
     private final List<Owner> owners = new ArrayList<>();
     private final Map<Long, TimeEntry> firstEntries = new HashMap<>();
     private final Map<Long, TimeEntry> lastEntries = new HashMap<>();
@@ -32,6 +33,10 @@ public final class ListedFolder {
      * @param name {@code .} for the folder itself
      */
     public record Owner(String mode, long user, long group, String name) {
+    }
+
+    /** What {@code kraft-audit collect PATH} found wrong with a file. */
+    public record Flaw(String type, String file, long position) {
     }
 
     /** The bytes of the files that are no segments. The indexes of the last segment are left out. */
@@ -65,6 +70,10 @@ public final class ListedFolder {
                 sums = Optional.of(new Sums(bytes[0], bytes[1], bytes[2], bytes[3]));
             }
             case "verified" -> verified = Optional.of(RecoveredLog.of(rest));
+            case "flaw" -> {
+                String[] words = rest.split(" ", 3);
+                flaws.add(new Flaw(words[0], words[2], length(words[1])));
+            }
             case "unread" -> unread.add(rest);
             default -> {
                 // A later version of the script may write more.
@@ -101,6 +110,10 @@ public final class ListedFolder {
     /** The segments come in the order of their names. */
     public List<File> files() {
         return Collections.unmodifiableList(files);
+    }
+
+    public List<Flaw> flaws() {
+        return Collections.unmodifiableList(flaws);
     }
 
     public List<Owner> owners() {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -153,6 +154,14 @@ final class FolderReading {
         });
         if (clean && name.mark() == FolderName.Mark.NONE && tail.isPresent() && listed.endsInZeros(tail.get().base())) {
             flaws.add(new Flaw(Flaw.Type.UNTRIMMED_INDEX, SegmentHeaders.name(tail.get().base(), TimeEntry.ENDING), 0));
+        }
+        for (ListedFolder.Flaw noted : listed.flaws()) {
+            Flaw.Type type = Stream.of(Flaw.Type.values()).filter(one -> one.name().equals(noted.type())).findFirst()
+                .orElse(Flaw.Type.UNREAD);
+            Flaw flaw = new Flaw(type, noted.file(), noted.position());
+            if (!flaws.contains(flaw)) {
+                flaws.add(flaw);
+            }
         }
         return this;
     }

@@ -2,48 +2,56 @@ package kraftaudit.reader.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.capture.FileNames;
+import kraftaudit.reader.folder.FolderLines;
 import kraftaudit.reader.folder.RecoveredLog;
 
 /**
- * Adds to the listing of {@code collect} what only the segments show: where each log ends, its holes and its open transactions.
+ * The listing of {@code collect}, with what only the files themselves show: where each log ends, its holes, its open
+ * transactions, and what is damaged.
  */
 public final class VerifiedListing {
-    private static final String FOLDER = "folder ";
-
     private VerifiedListing() {
     }
 
     /**
-     * A folder that cannot be verified keeps its lines as they are.
+     * A folder that cannot be verified is only listed.
      *
-     * @param directory the log directory that was listed
-     * @param progress  gets the percentage of the folders that are done, from several threads
+     * @param progress gets the percentage of the folders that are done, from several threads
      */
-    public static String of(String listing, Path directory, IntConsumer progress) throws IOException {
+    public static String of(Path directory, IntConsumer progress) throws IOException {
         Disk disk = disk(directory);
         DiskContents contents = disk.contents();
+        Map<Path, PartitionFolder> parsed = contents.folders().stream()
+            .collect(Collectors.toMap(folder -> folder.file().path(), folder -> folder));
+        List<CapturedFile> folders = disk.all(FileKind.TOPIC_DIRECTORY);
         AtomicInteger done = new AtomicInteger();
-        Map<String, String> verified = new ConcurrentHashMap<>();
-        contents.folders().parallelStream().forEach(folder -> {
-            Optional<RecoveredLog> log = disk.stoppedInOrder() ? asItIs(folder) : CrashedFolders.recover(folder, contents);
-            log.ifPresent(known -> verified.put(FOLDER + folder.file().ownName(), "verified " + known.words()));
-            progress.accept(100 * done.incrementAndGet() / contents.folders().size());
-        });
-        return listing.lines().flatMap(line -> Stream.concat(Stream.of(line), Stream.ofNullable(verified.get(line))))
-            .collect(Collectors.joining("\n"));
+        return folders.parallelStream().map(folder -> {
+            List<String> lines = new ArrayList<>(List.of("folder " + folder.name().replaceAll("[\\p{Cntrl}\\\\]", "?")));
+            if (parsed.containsKey(folder.path())) {
+                lines.addAll(verified(parsed.get(folder.path()), disk));
+            }
+            lines.addAll(FolderLines.of(folder.path()));
+            progress.accept(100 * done.incrementAndGet() / folders.size());
+            return String.join("\n", lines) + "\n";
+        }).collect(Collectors.joining("", "kraft-audit partitions 1\n", "end"));
+    }
+
+    private static List<String> verified(PartitionFolder folder, Disk disk) {
+        Optional<RecoveredLog> log = disk.stoppedInOrder() ? asItIs(folder) : CrashedFolders.recover(folder, disk.contents());
+        return Stream.concat(log.stream().map(known -> "verified " + known.words()),
+            folder.flaws().stream().map(flaw -> "flaw " + flaw.type() + " " + flaw.position() + " " + flaw.file())).toList();
     }
 
     /** After a clean shutdown, Kafka verifies nothing. */
@@ -55,9 +63,12 @@ public final class VerifiedListing {
     private static Disk disk(Path directory) throws IOException {
         List<CapturedFile> files = new ArrayList<>();
         try (Stream<Path> entries = Files.list(directory)) {
-            for (Path path : entries.toList()) {
+            for (Path path : entries.sorted().toList()) {
                 String name = path.getFileName().toString();
-                if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                if (name.equals(FileNames.METADATA_FOLDER) || name.equals("remote-log-index-cache")) {
+                    continue;
+                }
+                if (Files.isDirectory(path)) {
                     files.add(new CapturedFile(path, name, FileKind.TOPIC_DIRECTORY, 0, ""));
                 } else if (name.endsWith("-offset-checkpoint")) {
                     files.add(new CapturedFile(path, name, FileKind.BROKER_CHECKPOINT, Files.size(path), ""));
