@@ -80,12 +80,24 @@ final class CrashSigns {
         return all.getOrDefault(node, cluster.options().stoppedNodes().contains(node) ? Liveness.STOPPED : Liveness.UNKNOWN);
     }
 
-    /** Empty if a node is known to run, or the controllers were copied one after the other while they did. */
+    /**
+     * The nodes of a crash that has left no sign. Empty if a node was seen running, or the copies were made one after the other
+     * while the log grew. One copy that ends early does not show that: its disk can be from a snapshot.
+     */
     List<Integer> perhapsCrashed() {
-        List<BrokerCopy> unknown = nodes.stream().filter(node -> all.get(node.id()) == Liveness.UNKNOWN).toList();
-        boolean live = isNamedAsRunning() || all.containsValue(Liveness.RUNNING) || !unknown.stream().allMatch(this::endsWithLog);
-        return live || unknown.stream().filter(node -> node.node().hasFolders()).count() < 2 ? List.of()
-            : unknown.stream().map(BrokerCopy::id).toList();
+        List<BrokerCopy> unsure = nodes.stream().filter(node -> !all.get(node.id()).mayBeDown()).toList();
+        List<BrokerCopy> last = unsure.stream().filter(node -> all.get(node.id()) == Liveness.UNKNOWN && endsWithLog(node))
+            .toList();
+        long earlyVoters = unsure.stream().filter(node -> votes(node) && !last.contains(node)).count();
+        boolean endTogether = last.size() > 1 && earlyVoters <= last.stream().filter(this::votes).count() / 2;
+        boolean live = isNamedAsRunning() || unsure.stream().anyMatch(CrashSigns::wasSeenRunning) || !endTogether;
+        return live || unsure.stream().filter(node -> node.node().hasFolders()).count() < 2 ? List.of()
+            : unsure.stream().map(BrokerCopy::id).toList();
+    }
+
+    private static boolean wasSeenRunning(BrokerCopy node) {
+        return node.node().disks().stream().flatMap(disk -> disk.notes().stream())
+            .anyMatch(notes -> notes.kafka() == CopyNotes.Kafka.RUNNING);
     }
 
     /** With the quorum gone, nobody would have fenced a broker that died with it. */
@@ -139,7 +151,7 @@ final class CrashSigns {
         boolean said = cluster.options().wasStopped(node.id()) || seen.contains(CopyNotes.Kafka.STOPPED)
             || BrokerCopy.history(node.node(), cluster).filter(BrokerCopy::isBlocked).isPresent();
         boolean fenced = node.phase() == Broker.Phase.FENCED || node.phase() == Broker.Phase.SHUT_DOWN;
-        if (seen.contains(CopyNotes.Kafka.RUNNING)) {
+        if (wasSeenRunning(node)) {
             return Liveness.RUNNING;
         }
         if (ranOn(node, marked || said)) {

@@ -55,6 +55,14 @@ class CrashTest {
             "Let only the complete replicas of 14 partitions lead", "Start nodes 1, 2 and 3, in any order");
     }
 
+    /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */
+    @Test
+    void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
+        String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
+        assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let only the complete replicas", "Start nodes");
+    }
+
     /** The crash drill killed controller 1 together with the brokers. Broker 13 is not among the copies. */
     @Test
     void aControllerThatEndsWithTheCrashCountsAsDown() {
