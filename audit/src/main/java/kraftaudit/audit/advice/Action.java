@@ -56,7 +56,7 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         CHANGE_SETTING(Precondition.NONE),
         /** Add the records that let only complete replicas lead. The controllers can start again afterwards. */
         REPAIR_METADATA(Precondition.NONE),
-        /** The planner adds this if the repair has to be on several disks before a start. */
+        /** The planner adds this if the repair has to be on several disks before a start. Actions can give it more checks. */
         VERIFY(Precondition.NONE),
         /** Turn to {@code recover}, whose plan takes over from there. */
         RECOVER_QUORUM(Precondition.NONE),

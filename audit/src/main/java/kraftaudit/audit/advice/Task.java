@@ -57,6 +57,13 @@ public record Task(List<String> lines, Optional<Done> done, List<Step> effects, 
         return new Task(lines, done, effects, files, others);
     }
 
+    /** The same task, which stops unless those others are done. A dry run does not ask, and nor does another disk. */
+    public Task after(List<Task> others) {
+        Stream<String> checks = others.stream().map(other -> "[ -n \"$DRY_RUN\" ] || (" + String.join("; ",
+            other.verification().lines()) + ") >/dev/null || [ $? = 3 ] || exit 1");
+        return new Task(Stream.concat(checks, lines.stream()).toList(), done, effects, files, pasted);
+    }
+
     /** The task that changes nothing, and fails unless the disk shows that this one is done. */
     public Task verification() {
         return new Task(Stream.concat(Stream.of("DRY_RUN=yes VERIFY=yes"), lines.stream()).toList(), done, List.of(), files,

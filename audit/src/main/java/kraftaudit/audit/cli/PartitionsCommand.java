@@ -82,7 +82,7 @@ final class PartitionsCommand extends CaptureCommand {
         AuditReport report = Rules.check(capture);
         Answers answers = Answers.of(report);
         if (folder.isPresent()) {
-            PlanFolder.write(folder.get(), input().paths(), answers, NextCommand.paths(List.of(), readingOptions()));
+            PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()));
         }
         List<ChosenPartitions> clusters = new ArrayList<>();
         Page page = new Page(output().style());

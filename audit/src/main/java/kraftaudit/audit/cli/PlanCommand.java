@@ -78,7 +78,7 @@ final class PlanCommand extends CaptureCommand {
             return recover(answers, Planner.plan(capture, recovery.get()));
         }
         if (folder.isPresent()) {
-            PlanFolder.write(folder.get(), input().paths(), answers, NextCommand.paths(List.of(), readingOptions()));
+            PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()));
         }
         print(answers, folder.map(written -> "\n" + new Page(output().style()).line(0, 2, PlanFolder.written(written, answers)))
             .orElse(""));

@@ -5,13 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
+import kraftaudit.audit.start.OffsetTable;
 
 /** The folder that goes to the nodes: the plan in words, the script for its steps, and what that script needs. */
 final class PlanFolder {
@@ -19,10 +23,12 @@ final class PlanFolder {
     }
 
     /** @param paths stands for the audited PATHs and their options in the commands of the plan */
-    static void write(Path folder, List<Path> inputs, Answers answers, String paths) throws OutputRefused {
+    static void write(Path folder, List<Path> inputs, AuditReport report, Answers answers, String paths)
+        throws OutputRefused {
         try (OutputFolder writing = OutputFolder.openNew(folder, inputs)) {
             writing.write("PLAN.md", TriageText.markdown(answers, paths));
             writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), false));
+            writing.write("offsets.csv", offsets(report));
             if (answers.triage().script().isPresent()) {
                 writing.write(Script.NAME, answers.triage().script().get());
             }
@@ -36,6 +42,18 @@ final class PlanFolder {
             }
             writing.commit();
         }
+    }
+
+    private static String offsets(AuditReport report) {
+        Cells cells = new Cells(false, List.of("cluster_id", "partition", "fate", "broker", "first_offset", "last_offset"));
+        for (ClusterReport cluster : report.clusters()) {
+            for (OffsetTable.Row row : OffsetTable.of(cluster.analysis())) {
+                cells.text(cluster.clusterId()).text(row.partition()).text(row.fate().name())
+                    .text(row.broker() < 0 ? "" : Integer.toString(row.broker())).number(row.from())
+                    .text(row.to() == Long.MAX_VALUE ? "" : Long.toString(row.to() - 1)).end();
+            }
+        }
+        return cells.toString();
     }
 
     /** Records of the metadata log can hold SCRAM keys and passwords. */

@@ -66,27 +66,34 @@ final class Planner {
         Stream.concat(actions.stream(), Stream.of(Action.start(impliedStarts()))).flatMap(action -> possible(action).stream())
             .forEach(action -> merged.merge(mergeKey(action), action, Planner::merge));
         List<Action> plan = new ArrayList<>(merged.values());
+        Optional<Action> verification = verification(plan);
+        plan.removeIf(action -> action.type() == Type.VERIFY);
+        verification.ifPresent(plan::add);
         List<Integer> scripted = plan.stream().filter(action -> !action.tasks().isEmpty())
             .flatMap(action -> action.nodes().stream()).toList();
         if (!has(Type.WRITE_SCRIPT) && plan.stream().anyMatch(action -> !action.tasks().isEmpty())) {
             plan.add(Action.of(Type.WRITE_SCRIPT, scripted, ""));
         }
-        verification(plan).ifPresent(plan::add);
         plan.sort(Comparator.comparing(Action::type));
         return plan;
     }
 
-    /** A recovery needs none, because its script starts each node itself, and checks it first. */
+    /**
+     * Verifies every change, and whatever else an action of this type asks for. Such a check no longer fits a node whose files
+     * are repaired. A recovery needs none, because its script starts each node itself, and checks it first.
+     */
     private Optional<Action> verification(List<Action> plan) {
-        List<Task> changes = plan.stream().flatMap(action -> action.tasks().stream()).filter(task -> task.done().isPresent())
-            .toList();
+        List<Integer> repaired = nodesOf(Type.REPAIR_FILES).toList();
+        List<Task> changes = plan.stream().flatMap(action -> action.tasks().stream()
+            .filter(task -> task.done().filter(done -> action.type() != Type.VERIFY || !repaired.contains(done.node()))
+                .isPresent())).toList();
         List<Integer> changed = changes.stream().map(task -> task.done().orElseThrow().node()).distinct().toList();
         boolean starts = plan.stream().anyMatch(action -> action.type() == Type.START);
         if (!starts || has(Type.PLACE_RECOVERED_LOG) || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
             return Optional.empty();
         }
-        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Gather what the first command prints on each "
-            + "node in one file. The second one reads it, and says whether you can start.", List.of(),
+        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node, and join "
+            + "their files verified.txt on any machine. There, the second command says whether you can start.", List.of(),
             changes.stream().map(Task::verification).toList()));
     }
 

@@ -218,7 +218,8 @@ public final class QuorumFaults {
             + "up to 4.4 does. If it has, repeat the audit with its record key and first level, as in --profile "
             + "key=30,level=34.");
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
-            + "format every new node with --cluster-id. A node without it depends on the record.");
+            + "format every new node with --cluster-id. A node that was formatted without that option needs the record to learn "
+            + "the id.");
         return switch (scene.finding().ruleId()) {
             case "M10" -> new Fault(fails + "metadata.version requires a cluster id record that is missing.",
                 "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 allows the "

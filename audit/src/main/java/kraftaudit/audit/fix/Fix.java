@@ -14,6 +14,7 @@ import java.util.List;
  * <pre>
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID block|install FILE CHECKSUM FROM BASE KEPT LENGTH LAST LENGTH
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET LAST LENGTH)...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID holds (FOLDER LAST LENGTH)...
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID change EDIT...
  * </pre>
  *
@@ -64,6 +65,8 @@ public final class Fix {
         mustBeOwn();
         if (command.equals("rescue")) {
             return rescue(rest);
+        } else if (command.equals("holds")) {
+            return holds(rest);
         }
         MetadataRepair repair = new MetadataRepair(directory, writes, MetadataRepair.Patch.of(rest));
         if (repair.isDone()) {
@@ -101,6 +104,17 @@ public final class Fix {
         mustBeOwn();
         directory.mustBeStopped(dryRun);
         return change.carryOut(writes, dryRun);
+    }
+
+    /** The repair lets these folders lead, so they must still end where they did in the copy. */
+    private String holds(List<String> words) throws IOException, Refusal {
+        for (int i = 0; i < words.size(); i += 3) {
+            LogFolder folder = new LogFolder(directory.path().resolve(words.get(i)));
+            if (!folder.endsWith(Long.parseLong(words.get(i + 1)), Long.parseLong(words.get(i + 2)))) {
+                throw Refusal.changed(words.get(i));
+            }
+        }
+        return done("its complete replicas are unchanged");
     }
 
     /** Copying changes nothing in the log directory, so only a cut needs a stopped broker. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
@@ -61,7 +62,9 @@ public final class PartitionsText {
         Set<Entity> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.OFFLINE).stream()).filter(Episode::lasts)
             .flatMap(episode -> episode.partition().stream()).collect(Collectors.toSet());
-        List<Outlook> troubled = chosen.partitions().stream().filter(one -> hadCostlyElection(one)
+        Set<String> lost = triage.diagnoses().stream().filter(diagnosis -> diagnosis.urgency() == Urgency.LOST)
+            .flatMap(diagnosis -> diagnosis.partitions().stream()).collect(Collectors.toSet());
+        List<Outlook> troubled = chosen.partitions().stream().filter(one -> hadCostlyElection(one) || lost.contains(one.name())
                 || one.isOffline() && !shutDown.contains(one.partition().orElseThrow())
                 || one.replicas().stream().anyMatch(PartitionsText::isOdd))
             .sorted(Comparator.comparing((Outlook one) -> one.replicas().stream().allMatch(row -> row.discard().isEmpty()))

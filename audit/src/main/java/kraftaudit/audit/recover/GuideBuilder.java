@@ -70,13 +70,13 @@ final class GuideBuilder {
             || recovery.circumstances().before().isPresent() || recovery.loss().conflict()) {
             return List.of();
         }
-        // Nobody knows which of the two sets counts, and trying costs nothing.
+        // Nobody knows which of the two sets counts.
         boolean undecided = recovery.sure().size() > 1 && !recovery.sure().equals(recovery.former());
-        return List.of(words("First think: can " + (undecided ? majority(recovery.sure()) + ", or " : "")
-            + majority(recovery.former()) + " still start from their own directories"
-            + (recovery.dynamic() ? ", at their own addresses? Then start them."
-                : "? Then give all nodes their present addresses in `controller.quorum.voters`, and start them.")
-            + " They elect a leader by themselves, and you need nothing of what follows."));
+        return List.of(words("You need no recovery if " + (undecided ? majority(recovery.sure()) + ", or " : "")
+            + majority(recovery.former()) + " still have their own directories"
+            + (recovery.dynamic() ? " and addresses. They can then elect a leader by themselves."
+                : ". They can then elect a leader, once all nodes have their present addresses in `controller.quorum.voters`.")
+            + " In that case, copy them and run `audit`, which says whether a start is safe."));
     }
 
     private List<Guide.NodeRole> nodes() {

@@ -22,8 +22,8 @@ import kraftaudit.reader.event.Endpoint;
 /** What a recovery adds to the one plan, by the role of each node. */
 final class RecoveryActions {
 
-    private static final String EMPTY_BROKER = " Where an empty broker was the last replica in sync, it leads with an empty log "
-        + "and THE OTHER REPLICAS DISCARD THEIR MESSAGES: back those up first.";
+    private static final String EMPTY_BROKER = " The plan protects only partitions whose brokers were copied. If another broker "
+        + "comes back empty and was the last replica in sync, THE OTHER REPLICAS DISCARD THEIR MESSAGES: back those up first.";
 
     private final RecoveryPlan recovery;
     private final RecoveryTasks tasks;

@@ -39,15 +39,16 @@ public final class RepairActions {
     public static List<Action> of(Analysis analysis, RestartModel model, Repair repair, Function<List<Integer>, String> names) {
         RepairActions made = new RepairActions(analysis, model, names);
         repair.hold().ifPresent(made::hold);
-        made.rescue(repair.rescues());
+        List<Task> rescues = made.tasks.rescue(repair.rescues());
+        made.rescue(repair.rescues(), rescues);
         if (!repair.controllers().isEmpty() && analysis.recovery().isEmpty()) {
-            made.install(repair);
+            made.install(repair, rescues);
         }
         made.afterwards(repair);
         return made.actions;
     }
 
-    private void rescue(List<Step> rescues) {
+    private void rescue(List<Step> rescues, List<Task> calls) {
         if (rescues.isEmpty()) {
             return;
         }
@@ -57,11 +58,12 @@ public final class RepairActions {
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " A log with a gap is cut there, so that its broker fetches the rest again.";
         }
-        actions.add(new Action(Type.SAVE, brokers, text, List.of(), tasks.rescue(rescues)));
+        actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
     }
 
-    private void install(Repair repair) {
+    /** @param rescues a controller that is also a broker stays blocked until its own are done */
+    private void install(Repair repair, List<Task> rescues) {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
@@ -69,11 +71,14 @@ public final class RepairActions {
                 + "This adds one batch to the metadata log, and switches unclean leader election off for "
                 + (repair.batch().topics().size() == 1 ? "the topic." : "those topics.");
         actions.add(Action.keepDown(cluster.down()));
-        actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers, "Keep the controller from starting before it has the repair."
+        actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
+            "Block the controller, so that it cannot start without the repair."
             + (controllers.size() > 1 ? " Finish this step on all of them before you go on." : ""), List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
-            controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)).toList()));
+            controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)
+                .after(rescues.stream().filter(task -> task.done().orElseThrow().node() == id).toList())).toList()));
+        actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), tasks.completeReplicas(repair)));
         actions.add(Action.of(Type.START, cluster.down(), "Kafka copies the missing messages itself."));
     }
 

@@ -1,10 +1,13 @@
 package kraftaudit.audit.repair;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Task;
@@ -67,6 +70,29 @@ final class RepairTasks {
             Task task = task(node, disk, name, command).causing(steps);
             Task.Done done = new Task.Done(node.id(), name);
             tasks.add(analysis.recovery().isPresent() ? task.leaving(done) : task.named(done));
+        });
+        return tasks;
+    }
+
+    /** Checks that the replicas which the batch calls complete are still as they were copied. A cut has its own receipt. */
+    List<Task> completeReplicas(Repair repair) {
+        Set<Integer> down = Set.copyOf(model.cluster().down());
+        Set<Replica> cut = repair.rescues().stream().filter(Step.Cut.class::isInstance).map(this::folder)
+            .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
+        Map<Disk, List<Replica>> byDisk = new LinkedHashMap<>();
+        repair.batch().elections().forEach((partition, election) -> election.isr().stream().filter(down::contains)
+            .flatMap(broker -> model.outlooks().get(partition).served(broker).stream())
+            .filter(replica -> !cut.contains(replica) && replica.folder().orElseThrow().tail().isPresent())
+            .forEach(replica -> byDisk.computeIfAbsent(replica.disk().orElseThrow(), disk -> new ArrayList<>()).add(replica)));
+        List<Task> tasks = new ArrayList<>();
+        byDisk.forEach((disk, replicas) -> {
+            BrokerCopy node = analysis.replicas().node(replicas.get(0).broker()).orElseThrow();
+            String command = "holds" + replicas.stream().map(replica -> {
+                PartitionFolder.Tail tail = replica.folder().orElseThrow().tail().orElseThrow();
+                return " \\\n   " + Task.call("", replica.folderName(), tail.base(), tail.length());
+            }).collect(Collectors.joining());
+            String name = "node" + node.id() + "-holds-" + Integer.toHexString((command + disk.id()).hashCode());
+            tasks.add(task(node, disk, name, command).named(new Task.Done(node.id(), name)));
         });
         return tasks;
     }

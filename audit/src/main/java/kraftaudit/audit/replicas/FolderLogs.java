@@ -38,7 +38,8 @@ final class FolderLogs {
             return replicas.isEmptied(replica)
                 ? Optional.of(new ReplicaLog(replica.place(), 0, 0, -1, Offsets.NONE, highWatermark, 0)) : Optional.empty();
         }
-        if (mayHaveCrashed && !disk.stoppedInOrder() && folder.tail().isPresent()) {
+        // A single empty segment has nothing to verify. Several have lost all that lay between their names.
+        if (mayHaveCrashed && !disk.stoppedInOrder() && (folder.tail().isPresent() || folder.segments().size() > 1)) {
             return disk.recovered(folder).map(log -> verified(replica, log));
         }
         PartitionFolder.Extent log = folder.log();

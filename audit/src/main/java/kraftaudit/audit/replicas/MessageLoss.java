@@ -55,6 +55,12 @@ public record MessageLoss(Evidence evidence, long atLeast, OptionalLong atMost, 
                 .mapToLong(LeaderEpochs.Start::startOffset).min());
     }
 
+    /** The committed offsets that the new leader lacks, if the copy has no batch headers to count their messages by. */
+    public long uncountedOffsets() {
+        return holder.flatMap(Replica::discard).filter(discard -> discard.messages().equals(MessageCount.UNKNOWN))
+            .map(discard -> Math.max(0, Math.min(discard.end(), discard.highWatermark()) - discard.from())).orElse(0L);
+    }
+
     private static MessageCount count(Replica replica) {
         return replica.discard().orElseThrow().messages();
     }

@@ -84,7 +84,8 @@ final class PartitionModel {
 
     /** Empty unless it is certain that the broker has no folder. */
     private Optional<ReplicaLog> withoutFolder(int broker) {
-        boolean emptyDisks = replicas.node(broker).filter(node -> node.blank() || node.isUnformatted()).isPresent();
+        boolean emptyDisks = replicas.node(broker).filter(node -> node.blank() || node.isUnformatted() && node.whole())
+            .isPresent();
         boolean unseen = outlook.replicas().stream()
             .anyMatch(one -> one.broker() == broker && (one.why() == Why.NOT_COPIED || one.why() == Why.UNREAD));
         return emptyDisks || !unseen ? Optional.of(ReplicaLog.EMPTY) : Optional.empty();

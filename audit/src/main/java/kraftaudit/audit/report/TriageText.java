@@ -141,8 +141,8 @@ public final class TriageText {
                 were audited. Run each command on the nodes that its step names, as Kafka's user or as root, in
                 the folder above `fix`. Set `OLD` to a folder outside the log directories: whatever is saved or
                 moved aside goes there. If the script does not find a log directory, set `DATA` to it. Steps with
-                Kafka's tools need `KAFKA`, its installation. Any step can be run again. If the script prints
-                STOPPED, do not go on.
+                Kafka's tools need `KAFKA`, its installation. Any step can be run again with the same `OLD`. If the
+                script prints STOPPED, do not go on.
 
                 """);
         }
@@ -151,14 +151,16 @@ public final class TriageText {
             pressing.stream().skip(1).limit(FURTHER)
                 .forEach(one -> paragraph(text, "**" + one.urgency().label() + "** ", one.summary()));
         }
-        text.append("`diagnoses.csv` has every diagnosis with its cause and all its partitions.");
+        text.append("""
+            `diagnoses.csv` has every diagnosis with its cause and all its partitions. `offsets.csv` has the
+            offsets that the repair saves, and the committed ones that are on no disk.""");
         return text.toString().stripTrailing() + "\n";
     }
 
     /** No line may begin like a list or like the underline of a heading. */
     private static void paragraph(StringBuilder text, String first, String words) {
         for (String line : Page.wrap(first + Quote.markdown(words.strip()), Style.WIDTH, Style.WIDTH)) {
-            text.append(line.replaceFirst("^([-+=])|^(\\d+)([.)])", "$2\\\\$1$3")).append('\n');
+            text.append(line.replaceFirst("^([-+=])(?!-?[a-z])|^(\\d+)([.)])", "$2\\\\$1$3")).append('\n');
         }
         text.append('\n');
     }

@@ -33,6 +33,7 @@ import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.crash.RepairBatch;
 
 /**
  * E: epochs and leaders. {@link LeaderChangeRules} checks the contents of LeaderChange records, and {@link ElectionRules} how
@@ -204,7 +205,11 @@ final class EpochRules {
             }
             verdict.examined();
             int last = copy.held().lastEpoch().getAsInt();
-            if (state.get().leaderEpoch() < last) {
+            // Nobody voted in the epoch of a repair, and Kafka takes that epoch from the log when it starts.
+            boolean repaired = input.cluster().main().stream()
+                .flatMap(main -> main.state().events().only(Event.ProducerIds.class))
+                .anyMatch(record -> RepairBatch.isSignature(record) && record.at().epoch() == last);
+            if (state.get().leaderEpoch() < last && !repaired) {
                 verdict.broken(Where.file(copy.id().name(), copy.scan().quorumState().get().file())
                     .inEpoch(state.get().leaderEpoch()),
                     "leaderEpoch", last + " or above, the last epoch of the log", Integer.toString(state.get().leaderEpoch()));

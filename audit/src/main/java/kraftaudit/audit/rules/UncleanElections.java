@@ -55,7 +55,7 @@ final class UncleanElections {
 
     private Urgency urgency(Episode election) {
         MessageLoss loss = analysis.replicas().loss(election);
-        if (loss.atLeast() > 0) {
+        if (loss.atLeast() > 0 || loss.uncountedOffsets() > 0) {
             return Urgency.LOST;
         } else if (loss.atMost().orElse(1) == 0) {
             return Urgency.OVER;

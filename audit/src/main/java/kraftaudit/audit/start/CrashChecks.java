@@ -44,7 +44,7 @@ final class CrashChecks {
         this.analysis = analysis;
         this.model = model;
         nodes = Nodes.of(analysis);
-        stakes = Stakes.of(model.cluster(), earlier);
+        stakes = analysis.derived(Stakes.class, any -> Stakes.of(model.cluster(), earlier));
     }
 
     /** @param others the problems whose fixes change the folders before the start */
@@ -66,6 +66,12 @@ final class CrashChecks {
             ifAllAreDown(analysis).ifPresent(found::add);
         }
         return found;
+    }
+
+    /** What can only be saved, as the checks of the next start found it. */
+    static List<Loss> unavoidable(Analysis analysis) {
+        NextStart.of(analysis);
+        return analysis.derived(Stakes.class, unexamined -> new Stakes(List.of(), List.of(), List.of())).unavoidable();
     }
 
     /** One problem for each broker that must not lead as it is. Together they are one diagnosis. */
@@ -133,7 +139,7 @@ final class CrashChecks {
         List<Loss> saved = stakes.unavoidable().stream().filter(loss -> loss.kind() != Loss.Kind.GAP).toList();
         return saved.isEmpty() ? diagnosis : diagnosis.because("No complete replica has "
             + OffsetWords.some(OffsetWords.byPartition(saved))
-            + ". The plan saves those messages to files.").because(OffsetWords.meaning(partitions(saved)));
+            + ". The repair saves those messages to files.").because(OffsetWords.meaning(partitions(saved)));
     }
 
     /** The brokers that died while the metadata shows them running. */

@@ -74,7 +74,7 @@ final class Discards {
                 .map(Replica.Discard::losesCommitted).orElse(true));
         String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
-        String why = "From broker " + node.id() + ", the plan saves " + OffsetWords.some(offsets) + ".";
+        String why = "These messages have to be saved from broker " + node.id() + ": " + OffsetWords.some(offsets) + ".";
         if (reason == Reason.GAP) {
             why = "Broker " + node.id() + " lacks " + OffsetWords.some(offsets)
                 + ". Consumers would miss those whenever it leads.";

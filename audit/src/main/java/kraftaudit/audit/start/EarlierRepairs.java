@@ -3,6 +3,7 @@ package kraftaudit.audit.start;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
@@ -31,9 +32,14 @@ final class EarlierRepairs {
             "a repair was begun there and not finished", CrashChecks.FOLLOW_THE_PLAN).assessed(assessment -> assessment
                 .because("The file " + MetadataRepair.BLOCK
                     + " in its metadata log folder keeps it from starting until then."))));
-        analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.ProducerIds.class))
-            .filter(RepairBatch::isSignature).filter(any -> blocked.isEmpty()).forEach(mark -> found.add(done(analysis, mark)));
+        marks(analysis).filter(any -> blocked.isEmpty()).forEach(mark -> found.add(done(analysis, mark)));
         return found;
+    }
+
+    /** The last record of each repair in the metadata log. */
+    static Stream<Event.ProducerIds> marks(Analysis analysis) {
+        return analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.ProducerIds.class))
+            .filter(RepairBatch::isSignature);
     }
 
     private static Problem done(Analysis analysis, Event.ProducerIds mark) {

@@ -3,10 +3,12 @@ package kraftaudit.audit.start;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.start.Problem.Effect;
@@ -23,7 +25,7 @@ final class MetadataChecks {
         + "Keep the folders, also those named *-stray: they hold the messages. Look for the old __cluster_metadata-0 on any "
         + "broker, controller or backup, and give it to `kraft-audit recover --plan`. Without an old log the topics cannot "
         + "come back as they were, but kafka-dump-log.sh --print-data-log reads the messages, so that they can be produced "
-        + "again.");
+        + "again. In that case, move those folders out of the log directories and repeat the audit.");
 
     private MetadataChecks() {
     }
@@ -64,10 +66,20 @@ final class MetadataChecks {
                 + "), so it does not know these topics";
             effect = coming ? Effect.ENDANGERS : Effect.LOST;
         }
-        Problem problem = Problem.of("N07", effect, node, folders + ", because " + cause, KEEP).affecting(unknown);
+        // Folders of earlier topics with today's names do not mean that the metadata is lost.
+        Set<String> today = analysis.replicas().outlooks().stream().filter(outlook -> outlook.partition().isPresent())
+            .map(Outlook::name).collect(Collectors.toSet());
+        boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
+        Action action = namesakes ? save(node, unknown, "whose topic ids the metadata does not have") : KEEP;
+        Problem problem = Problem.of("N07", effect, node, folders + ", because " + cause, action).affecting(unknown);
         String summary = IncidentWords.sentence(cause + ": broker " + node.id() + " has renamed "
             + Names.count(unknown.size(), "partition folder") + " with messages to *-stray");
         return Optional.of(coming ? problem : problem.assessed(one -> one.saying(summary)));
+    }
+
+    private static Action save(BrokerCopy node, List<Replica> folders, String which) {
+        return DiskCommands.forEach(Type.SAVE, node, folders, "Save the folders " + which
+            + ". kafka-dump-log.sh --print-data-log reads their messages", (to, one) -> to.copyOut(one.folderName()));
     }
 
     private static String withMessages(List<Replica> replicas) {
@@ -81,9 +93,7 @@ final class MetadataChecks {
         if (lost.isEmpty()) {
             return Optional.empty();
         }
-        Action save = DiskCommands.forEach(Type.SAVE, node, lost, "Save the folders of partitions that the recovered log does "
-            + "not assign there. kafka-dump-log.sh --print-data-log reads their messages",
-            (to, one) -> to.copyOut(one.folderName()));
+        Action save = save(node, lost, "of partitions that the recovered log does not assign there");
         return Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "the recovered log does not assign "
             + BrokerRows.names(lost) + " to it, so it would give up those messages", save).affecting(lost));
     }

@@ -45,14 +45,24 @@ final class MissingMessages {
         model = Nodes.model(analysis);
     }
 
-    static List<Problem> of(Analysis analysis) {
-        if (!analysis.replicas().areExamined()) {
-            return List.of();
-        }
+    private static MissingMessages examined(Analysis analysis) {
         MissingMessages missing = new MissingMessages(analysis);
         missing.model.cluster().partitions().stream()
             .filter(partition -> partition.replicas().stream().allMatch(replica -> replica.log().isPresent()))
             .forEach(missing::examine);
+        return missing;
+    }
+
+    /** The committed offsets that are on no copied disk, by partition. */
+    static Map<String, Offsets> committed(Analysis analysis) {
+        return analysis.replicas().areExamined() ? examined(analysis).committed : Map.of();
+    }
+
+    static List<Problem> of(Analysis analysis) {
+        if (!analysis.replicas().areExamined()) {
+            return List.of();
+        }
+        MissingMessages missing = examined(analysis);
         return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages of %s are on no copied disk"),
             missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
                 "committed messages of %s are missing, unless the broker was copied while it ran"),
@@ -133,6 +143,9 @@ final class MissingMessages {
                 + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
                 .needs(Action.of(Action.Type.CHECK, "If a backup or another disk has more of " + Names.some(names.stream())
                     + ", add it and repeat the audit before these brokers start."));
+        }
+        if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
+            assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");
         }
         return Optional.of(new Problem(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
             Where.nowhere(), what + ": " + offsets, List.of(), Optional.of(assessment)));

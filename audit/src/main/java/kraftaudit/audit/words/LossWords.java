@@ -36,6 +36,11 @@ public final class LossWords {
         if (least > 0 || most.isPresent()) {
             return "the new leader" + (losses.size() == 1 ? " lacks " : "s lack ") + count(least, most) + held;
         }
+        long offsets = losses.stream().mapToLong(MessageLoss::uncountedOffsets).sum();
+        if (offsets > 0) {
+            return "the new leader" + (losses.size() == 1 ? " lacks" : "s lack") + " at least "
+                + Names.count(offsets, "committed offset") + held;
+        }
         return open.stream().allMatch(loss -> loss.evidence() == MessageLoss.Evidence.OVERWRITTEN)
             ? "the files no longer tell whether messages were lost, since the former leader now follows the new one"
             : "how many messages were lost is unknown without the segments of the former and the new leader";

@@ -57,8 +57,9 @@ is_directory() {
 }
 
 # locate NODE CLUSTER_ID DIRECTORY_ID PATH prints the log directory that was copied, if it is on this machine.
+# Whoever sets DATA may be practising on a copy, so the original path does not count then.
 locate() {
-  { echo "$4"; echo "${DATA:-}"; [ -z "$3" ] || configured_directories; } | while IFS= read -r dir; do
+  { echo "${DATA:-}"; [ -z "$3" ] || configured_directories; [ -n "${DATA:-}" ] || echo "$4"; } | while IFS= read -r dir; do
     if is_directory "$dir" "$1" "$2" "$3"; then echo "$dir"; break; fi
   done
 }
@@ -156,7 +157,7 @@ all_verified() {
   said=$(tr -d '\r')
   missing=$(for name in "$@"; do
     case $said in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
-  done | uniq | sed 's/node/ /' | tr -d '\n')
+  done | sed 's/node/ /' | sort -nu | tr -d '\n')
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes:$missing"
   echo 'The repair is complete; start the nodes.'
 }

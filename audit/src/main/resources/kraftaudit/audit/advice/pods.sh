@@ -177,7 +177,8 @@ collect() {
     open "$pod"
     send "$pod" /tmp/lib "$LIB"/*.jar
     k exec "$pod-repair" -- java -Xmx1g -cp '/tmp/lib/*' kraftaudit.audit.cli.Main collect $(cat "pods/$pod.paths") \
-      >"pods/$pod.tar" || no "$pod could not be collected completely; the rest is in pods/$pod.tar"
+      >"pods/$pod.tar" || no "$pod could not be collected completely; the rest is in pods/$pod.tar. If its volume is new, put \
+its server.properties and an empty folder with the name of its log directory into copies/$pod, and collect the other pods"
     mv "pods/$pod.tar" copies/
     echo "copies/$pod.tar"
   done

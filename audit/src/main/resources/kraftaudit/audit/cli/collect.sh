@@ -191,16 +191,16 @@ block() {
     zeros 247
 }
 
-# header NAME LENGTH TIME: a long name is an entry of its own, as in GNU tar
+# header NAME LENGTH TIME [TYPE]: a long name is an entry of its own, as in GNU tar
 header() {
     long=$(($(printf '%s' "$1" | wc -c) + 1))
     if [ "$long" -gt 100 ]; then
         block ././@LongLink "$long" 0 L
         printf '%s\000' "$1"
         pad "$long"
-        set -- long-name "$2" "$3"
+        set -- long-name "$2" "$3" "${4-0}"
     fi
-    block "$1" "$2" "$3" 0
+    block "$1" "$2" "$3" "${4-0}"
 }
 
 # content FILE: the file that is open as 4, so that Kafka may rename or replace it meanwhile. The entry always gets the length
@@ -497,7 +497,12 @@ collect() {
         # The settings and the text logs of a node that was never formatted are still worth an audit.
         [ "$reported" = "$folder" ] || no_log_directory "$folder"
         [ -n "$settings" ] || return 2
+        # An audit takes empty folders beside the settings for the new disks of that node.
+        printf '%s' "$empty" | while read -r kind path; do
+            [ "$kind" != empty ] || header "${path#/}/" 0 "$(date +%s)" 5
+        done
         directory=$folder result=1
+        [ "$found" != empty ] || directory=${folder%/*}
         text server.properties "$(harmless <"$settings")"
     fi
     # The log holds credentials.

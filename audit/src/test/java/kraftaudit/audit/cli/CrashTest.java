@@ -51,7 +51,7 @@ class CrashTest {
     @Test
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
-        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Keep the controller from starting",
+        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block the controller",
             "Let only the complete replicas of 14 partitions lead", "Start nodes 1, 2 and 3, in any order");
     }
 

@@ -43,6 +43,7 @@ class FixScriptTest {
     @Test
     void allControllersEndWithTheSameLogAndALaterAuditKnowsIt() throws Exception {
         blockAll();
+        assertTrue(fix(1, INSTALL).contains("STOPPED") && Files.exists(block(1)), "node 1 has messages to save first");
         assertTrue(fix(1, SAVE).contains("saved"));
         assertTrue(fix(1, INSTALL).contains("this controller has the repair"));
         String halfway = Ran.run("plan", folder.resolve("nodes").toString()).flat();
@@ -60,6 +61,27 @@ class FixScriptTest {
         String later = Ran.run("plan", "--stopped", folder.resolve("nodes").toString()).flat();
         assertTrue(later.contains("The repair is in the metadata log") && later.contains("Start nodes 1, 2 and 3"), later);
         assertFalse(later.contains("complete replicas of") || later.contains("unclean leader election at"), later);
+        assertFalse(later.contains("E04"), later);
+        Files.move(folder.resolve("nodes/node2/data/orders-3"), folder.resolve("gone"));
+        assertTrue(verdict().contains("not verified on these nodes: 2"), "broker 2 had the only complete orders-3");
+    }
+
+    /** The clients' acknowledged messages were on no disk from offset 828 of clicks-2. */
+    @Test
+    void theFolderListsTheOffsetsThatAreSavedOrLost() throws IOException {
+        String table = Files.readString(folder.resolve("fix/offsets.csv"));
+        assertTrue(table.contains(",clicks-2,LOST,,828,") && table.contains(",clicks-1,SAVED,1,"), table);
+    }
+
+    @Test
+    void whoeverPractisesOnACopyLeavesTheOriginalAlone() throws Exception {
+        Path original = folder.resolve("original");
+        Samples.copy(folder.resolve("nodes/node1/data"), original);
+        Path script = folder.resolve("fix/fix.sh");
+        Files.writeString(script, Files.readString(script).replaceAll("(?m)^(  enter 1 \\S+ \\S+) .*", "$1 " + original));
+        fix(1, BLOCK);
+        assertTrue(Files.exists(block(1)));
+        assertFalse(Files.exists(original.resolve("__cluster_metadata-0").resolve(MetadataRepair.BLOCK)));
     }
 
     @Test

@@ -235,13 +235,68 @@ class SecondDefectTest {
         assertEquals(Files.readString(archives.resolve("script")), Files.readString(archives.resolve("program")));
     }
 
+    /** No page of either segment has reached the disk, although their names say where the log ended. */
+    @Test
+    void emptySegmentsHoldNoMessages() throws Exception {
+        Captures.unpack(crash("restored-without-a-sign"), folder);
+        Path log = folder.resolve("node12/data/orders-1");
+        try (Stream<Path> segments = Files.list(log)) {
+            for (Path segment : segments.filter(file -> file.toString().endsWith(".log")).toList()) {
+                Files.write(segment, new byte[0]);
+            }
+        }
+        Files.write(folder.resolve("node11/data/orders-1/00000000000000000183.log"), new byte[0]);
+        assertEquals(List.of(11), repair(folder).batch().elections().get("orders-1").isr());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void theArchiveOfANewDiskLiftsTheHold(@TempDir Path archives) throws Exception {
+        Captures.unpack(crash("restored-without-a-sign"), folder);
+        Files.move(folder.resolve("node13"), archives.resolve("lost"));
+        Path disk = Files.createDirectories(archives.resolve("new/data"));
+        Path settings = Files.writeString(archives.resolve("server.properties"), "node.id=13\nprocess.roles=broker\nlog.dirs="
+            + disk);
+        has(plan(folder, "--stopped"), "On broker 13: Collect the node");
+        collect(folder.resolve("node13.tar"), disk, settings);
+        has(plan(folder, "--stopped"), "Let only the complete replicas", "Start nodes 1, 11, 12 and 13");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void verifiedArchivesShowTheLossOfAnUncleanElection(@TempDir Path archives) throws Exception {
+        Captures.unpack(Samples.all().resolve("emergencies/unclean-election.tar.xz"), folder);
+        for (String node : List.of("node1", "node11", "node12", "node13")) {
+            assertEquals(0, collect(archives.resolve(node + ".tar"), folder.resolve(node)));
+        }
+        has(plan(archives), "On broker 13: Save the messages", "LOST", "committed offsets (still in node13");
+    }
+
+    @Test
+    void theFolderOfAnEarlierTopicIsSavedAndHoldsNoBrokerBack() throws IOException {
+        copy("power-loss-before");
+        Files.writeString(folder.resolve("node1/data/orders-3/partition.metadata"), "version: 0\ntopic_id: " + "A".repeat(20)
+            + "ZQ");
+        String said = plan(folder, "--stopped");
+        has(said, "On node 1: Save the folders whose topic ids", "Start nodes 1, 2 and 3");
+    }
+
+    /** Kafka 3.9 logged that events-2 was truncated from 466 to 426. */
+    @Test
+    void aLossThatOnlyTextLogsShowIsTroubleForItsPartition() {
+        has(Ran.run("partitions", "--topic", "events-2", crash("restarted-before-the-copy").toString()).flat(), "1 in trouble");
+    }
+
     private void collect(Path archives) throws IOException {
         for (String node : List.of("node1", "node2", "node3")) {
-            StringWriter err = new StringWriter();
-            try (OutputStream out = Files.newOutputStream(archives.resolve(node + ".tar"))) {
-                assertEquals(0, CommandLineTool.run(new String[] {"collect", folder.resolve(node).toString()}, out,
-                    new PrintWriter(err), Terminal.NONE), err::toString);
-            }
+            assertEquals(0, collect(archives.resolve(node + ".tar"), folder.resolve(node)));
+        }
+    }
+
+    private static int collect(Path archive, Path... paths) throws IOException {
+        String[] arguments = Stream.concat(Stream.of("collect"), Stream.of(paths).map(Path::toString)).toArray(String[]::new);
+        try (OutputStream out = Files.newOutputStream(archive)) {
+            return CommandLineTool.run(arguments, out, new PrintWriter(new StringWriter()), Terminal.NONE);
         }
     }
 

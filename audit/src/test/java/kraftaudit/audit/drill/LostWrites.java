@@ -22,7 +22,7 @@ final class LostWrites {
         CUT_TAILS,
         /** The files keep their lengths. */
         ZERO_TAILS,
-        /** The segment before the last also ends short, on the border of a batch. */
+        /** The segment before the last also ends short, on the border of a batch. Sometimes both are empty. */
         SHORT_SEGMENTS,
         /** No log ends below its own high watermark, so nothing shows the crash. */
         ABOVE_HIGH_WATERMARK
@@ -48,7 +48,11 @@ final class LostWrites {
                 Segments.losePage(last, random.nextInt(3));
             }
             if (kind == Kind.SHORT_SEGMENTS && segments.size() > 1 && random.nextInt(3) == 0) {
-                Segments.cut(segments.get(segments.size() - 2), 1 + random.nextInt(5), false);
+                boolean neverWritten = random.nextInt(3) == 0;
+                Segments.cut(segments.get(segments.size() - 2), neverWritten ? Integer.MAX_VALUE : 1 + random.nextInt(5), false);
+                if (neverWritten) {
+                    Files.write(last, new byte[0]);
+                }
             }
         }
     }

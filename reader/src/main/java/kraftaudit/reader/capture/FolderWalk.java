@@ -246,6 +246,8 @@ final class FolderWalk {
         openArchives--;
         List<CapturedFile> files = new ArrayList<>();
         boolean holdsTextLog = inside.files().stream().anyMatch(member -> member.kind() == FileKind.TEXT_LOG);
+        // The archive of a node with new disks has only empty folders beside its settings.
+        boolean ofNode = directories.size() > before || inside.files().stream().anyMatch(CapturedFile::isEmptyFolder);
         files.add(file.as(file.kind() == FileKind.ALMOST ? FileKind.ALMOST : FileKind.FOREIGN,
             directories.size() > before || holdsTextLog ? "archive: unpacked and read" : "archive that adds no log directory"));
         for (CapturedFile rest : inside.files()) {
@@ -255,7 +257,7 @@ final class FolderWalk {
                 // Kafka's files in an archive are not those of the log directory in which the archive lies.
                 boolean kept = EnumSet.of(FileKind.FOREIGN, FileKind.ALMOST, FileKind.SYMBOLIC_LINK, FileKind.TEXT_LOG)
                     .contains(rest.kind())
-                    || rest.kind() == FileKind.SERVER_SETTINGS && (directories.size() > before || !rest.note().isEmpty());
+                    || rest.kind() == FileKind.SERVER_SETTINGS && (ofNode || !rest.note().isEmpty());
                 files.add(kept ? rest : rest.as(FileKind.FOREIGN, "in no log directory of its archive"));
             }
         }
