@@ -49,7 +49,7 @@ final class SearchField extends TextField {
         this.left = left;
         this.background = background;
         setId("search");
-        setPromptText("Search: topic, broker, user, time, words  ( / )");
+        setPromptText("Search: high watermark, topic, broker, time  ( / )");
         setAccessibleText("Search: topic, partition, broker, principal, offset, time, voter, rule, record type or text");
         setPrefColumnCount(24);
         list.setId("results");

@@ -148,8 +148,8 @@ public final class QuorumSentences {
     /** The voters of a row are proven by their own record. Later records need a proof of their own. */
     private String unprovenTail(QuorumRow last) {
         long records = last.last().orElse(0) - cluster.report().cluster().provenEnd();
-        return records <= 0 ? "" : " Only the last " + Names.count(records, "record") + " of the log "
-            + (records > 1 ? "are" : "is") + " not proven final, and no voter changes there.";
+        return records <= 0 ? "" : " Only the last " + (records > 1 ? Names.count(records, "record") : "record") + " of the log "
+            + (records > 1 ? "are not proven final, and they change" : "is not proven final, and it changes") + " no voter.";
     }
 
     private static String set(QuorumRow row) {

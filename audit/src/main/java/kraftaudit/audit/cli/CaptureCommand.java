@@ -166,7 +166,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         }
         remark(() -> String.format(Locale.ROOT, "read and replayed in %.1f s", (System.nanoTime() - begun) / 1e9));
         boolean oneSeries = loaded.clusters().size() == 1 && loaded.clusters().get(0).series().hasSeveralTimes();
-        if (capture.directories().size() >= MANY && !oneSeries) {
+        boolean oneLargeCluster = loaded.clusters().size() == 1 && loaded.clusters().get(0).copies().stream()
+            .map(copy -> copy.id().nodeId()).distinct().count() == loaded.clusters().get(0).copies().size();
+        if (capture.directories().size() >= MANY && !oneSeries && !oneLargeCluster) {
             tellOfMissing(List.of(capture.directories().size()
                 + " log directories are treated as one capture; `audit --each` audits every folder on its own"));
         }

@@ -55,14 +55,15 @@ final class MissingMessages {
 
     /** The committed offsets that are on no copied disk, by partition. */
     static Map<String, Offsets> committed(Analysis analysis) {
-        return analysis.replicas().areExamined() ? examined(analysis).committed : Map.of();
+        return analysis.replicas().areExamined() ? analysis.derived(MissingMessages.class, MissingMessages::examined).committed
+            : Map.of();
     }
 
     static List<Problem> of(Analysis analysis) {
         if (!analysis.replicas().areExamined()) {
             return List.of();
         }
-        MissingMessages missing = examined(analysis);
+        MissingMessages missing = analysis.derived(MissingMessages.class, MissingMessages::examined);
         return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages of %s are on no copied disk"),
             missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
                 "committed messages of %s are missing, unless the broker was copied while it ran"),

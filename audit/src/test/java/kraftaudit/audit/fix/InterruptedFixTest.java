@@ -85,11 +85,11 @@ class InterruptedFixTest {
         PrintWriter nowhere = new PrintWriter(new StringWriter());
         CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", folder + "/nodes"}, nowhere, nowhere);
         List<List<String>> calls = calls("node2");
-        assertEquals(List.of("block", "rescue", "install"), calls.stream().map(call -> call.get(4)).toList());
+        assertEquals(List.of("block", "rescue", "install", "holds"), calls.stream().map(call -> call.get(4)).toList());
         assertTrue(calls.get(1).contains(rescue), calls::toString);
         keepOnly(machine, calls.get(1));
         Map<String, ByteBuffer> untouched = metadataLog(files(machine));
-        for (List<String> call : calls) {
+        for (List<String> call : calls.subList(0, 3)) {
             Path whole = clone(machine);
             AtomicInteger writes = new AtomicInteger();
             assertEquals(0, run(whole, call, writes::incrementAndGet));
