@@ -14,4 +14,5 @@ module kraftaudit.replay {
     exports kraftaudit.replay.crash to kraftaudit.audit;
     exports kraftaudit.replay.equality to kraftaudit.audit;
     exports kraftaudit.replay.lives to kraftaudit.audit;
+    exports kraftaudit.replay.nodes to kraftaudit.audit, kraftaudit.gui;
 }

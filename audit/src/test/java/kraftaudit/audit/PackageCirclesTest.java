@@ -39,12 +39,12 @@ class PackageCirclesTest {
             source)));
     }
 
-    /** The model of a restart works on plain values, so that a simulation can drive it. */
+    /** The history of nodes and the model of a restart work on plain values, so that a simulation can drive them. */
     @Test
-    void theModelOfARestartReadsNoFile() {
+    void theModelsReadNoFile() {
         ArchRuleDefinition.noClasses().should().dependOnClassesThat()
             .resideInAnyPackage("java.io..", "java.nio..", "kraftaudit.audit..", "kraftaudit.reader.capture..")
             .check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
-                .importPackages("kraftaudit.replay.crash"));
+                .importPackages("kraftaudit.replay.crash", "kraftaudit.replay.nodes"));
     }
 }

@@ -19,6 +19,9 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     public static final String COPIES = "COPIES";
     /** The name of this program in a command. */
     public static final String PROGRAM = "kraft-audit";
+    /** The step before the start of voters that have forgotten what they acknowledged. */
+    public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader, which "
+        + "`kafka-metadata-quorum.sh describe --status` shows.");
 
     public Action {
         nodes = nodes.stream().filter(node -> node >= 0).distinct().sorted().toList();

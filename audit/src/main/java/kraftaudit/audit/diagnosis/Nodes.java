@@ -9,12 +9,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 
@@ -36,7 +38,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     }
 
     private static Nodes examine(Analysis analysis) {
-        QuorumAtEnd quorum = QuorumAtEnd.of(analysis);
+        QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         List<Integer> examined = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id).toList();
         List<Integer> registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER)).map(Entity::nodeId).toList();
         List<Integer> brokers = union(List.of(registered, examined));

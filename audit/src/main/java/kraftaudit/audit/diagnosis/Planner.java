@@ -13,6 +13,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Merges and orders the actions for one cluster, and drops those whose precondition fails. */
 final class Planner {
@@ -50,7 +51,7 @@ final class Planner {
         if (forgetful.isEmpty() || ordered || !quorum.hasNoLeader() || !quorum.worksWithout(absent)) {
             return List.of();
         }
-        return List.of(QuorumAtEnd.WAIT_FOR_LEADER, Action.of(Type.START_LAST, forgetful, ""));
+        return List.of(Action.WAIT_FOR_LEADER, Action.of(Type.START_LAST, forgetful, ""));
     }
 
     private boolean has(Type type) {

@@ -8,6 +8,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
@@ -30,7 +31,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     }
 
     List<Integer> voters() {
-        return cluster.map(report -> QuorumAtEnd.of(report.analysis()).voters()).orElse(List.of()).stream()
+        return cluster.map(report -> QuorumSigns.atEnd(report.analysis()).voters()).orElse(List.of()).stream()
             .filter(id -> id >= 0).toList();
     }
 

@@ -4,22 +4,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import kraftaudit.audit.fix.MetadataRepair;
-import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
-import kraftaudit.replay.state.Origin;
-import kraftaudit.replay.state.Value;
 
 /**
  * A node's copy, held against its registration.
@@ -31,9 +27,6 @@ import kraftaudit.replay.state.Value;
  */
 public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadataEnd, boolean changing, boolean whole,
     boolean blank) {
-    /** A broker that is killed is fenced within its session timeout. */
-    private static final long FENCED_WITHIN_MS = 60_000;
-
     static BrokerCopy of(NodeCopy node, CaptureHistory cluster, Optional<ClusterState> state) {
         int id = node.id();
         Optional<Entity> registration = state.flatMap(end -> end.entities(Kind.BROKER).filter(one -> one.nodeId() == id)
@@ -50,13 +43,10 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
             ? registration.isPresent() && whole && node.disks().stream().allMatch(disk -> disk.meta().isPresent())
             : ids.size() >= expected && Collections.disjoint(ids, broker.directories());
         boolean blank = replaced && log.isEmpty() && node.disks().stream().noneMatch(Disk::servedBroker);
-        List<CopyNotes.Kafka> seen = node.disks().stream().flatMap(disk -> disk.notes().stream()).map(CopyNotes::kafka).toList();
-        boolean stopped = cluster.options().wasStopped(id) || seen.contains(CopyNotes.Kafka.STOPPED) || blank
-            || node.disks().stream().anyMatch(Disk::stoppedInOrder);
-        boolean down = broker.phase() == Broker.Phase.FENCED || broker.phase() == Broker.Phase.SHUT_DOWN;
-        boolean outdated = log.isPresent() && registration.isPresent() && ranOn(node, log.get(), registration.get(), stopped);
-        return new BrokerCopy(node, id, broker.phase(), log.map(HeldOffsets::endOffset).orElse(0L),
-            seen.contains(CopyNotes.Kafka.RUNNING) || outdated || !stopped && !down, whole || blank, blank);
+        long metadataEnd = log.map(HeldOffsets::endOffset).orElse(0L);
+        BrokerCopy still = new BrokerCopy(node, id, broker.phase(), metadataEnd, false, whole || blank, blank);
+        boolean changing = CopySigns.of(still, cluster, registration, TextLogs.NONE, any -> false).mayHaveChanged();
+        return new BrokerCopy(node, id, broker.phase(), metadataEnd, changing, whole || blank, blank);
     }
 
     BrokerCopy standingStill() {
@@ -77,17 +67,6 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
     /** Whether a repair that was begun keeps the node of a copy from starting. */
     public static boolean isBlocked(CopyHistory copy) {
         return copy.scan().directory().files().stream().anyMatch(file -> file.ownName().equals(MetadataRepair.BLOCK));
-    }
-
-    /** Whether the metadata shows the broker alive after the end of its copy. */
-    static boolean ranOn(NodeCopy node, HeldOffsets log, Entity broker, boolean stopped) {
-        if (broker.value("brokerEpoch") instanceof Value.Number epoch && epoch.number() >= log.endOffset()) {
-            return true;
-        }
-        Predicate<Origin> later = at -> !at.checkpoint() && at.offset() >= log.endOffset();
-        return !stopped && (broker.origin(Brokers.IN_CONTROLLED_SHUTDOWN).filter(later).isPresent()
-            || broker.origin(Brokers.FENCED).filter(later).filter(at -> at.epoch() == log.lastEpoch().orElse(-1)
-                && at.timestamp() - node.lastTime() > FENCED_WITHIN_MS).isPresent());
     }
 
     /**

@@ -24,7 +24,6 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.ClusterAtEnd;
@@ -32,6 +31,7 @@ import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
@@ -59,7 +59,7 @@ public final class Replicas {
     private Map<Object, List<Replica>> loaded;
     private final Map<Object, List<Replica>> earlier = new HashMap<>();
     private Metadata metadata;
-    private CrashSigns signs;
+    private NodeStates signs;
     private ElectionForecast forecast;
 
     /** @param state empty if the cluster's topics are unknown */
@@ -113,17 +113,11 @@ public final class Replicas {
         return signs().perhapsCrashed();
     }
 
-    private synchronized CrashSigns signs() {
+    private synchronized NodeStates signs() {
         if (signs == null) {
-            signs = new CrashSigns(cluster, state, this::showsLostWrites, nodes, this::startedAfter, outdated);
+            signs = CopySigns.states(cluster, state, nodes, textLogs, this::showsLostWrites, outdated);
         }
         return signs;
-    }
-
-    private boolean startedAfter(int node, long time) {
-        return textLogs.nodes().stream().filter(log -> log.nodeId().equals(OptionalInt.of(node)))
-            .flatMap(log -> log.processes().stream()).filter(KafkaProcess::startSeen).map(KafkaProcess::first)
-            .anyMatch(start -> start.utc().isPresent() && start.millis() > time);
     }
 
     /** Only a crash leaves sound batches behind a hole, or a gap among the segments that were not synced. */

@@ -17,7 +17,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.answers.Recovering;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.start.Joint;
 import kraftaudit.replay.Branch;
@@ -104,7 +104,7 @@ final class BranchRules {
     }
 
     private static Assessment assess(CaptureInput input, Joint joint) {
-        List<Integer> voters = QuorumAtEnd.of(input.analysis(joint.second())).voters();
+        List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();
         List<CopyHistory> controllers = joint.second().copies().stream()
             .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();
         return LostBranches.twoHistories("Stop the new controllers now: " + joint.words() + ".", controllers,

@@ -12,13 +12,13 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** E13: the quorum has a leader at the end of the capture. */
 final class LeaderAtEnd {

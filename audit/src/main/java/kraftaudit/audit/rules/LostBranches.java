@@ -14,8 +14,8 @@ import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.When;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
 import kraftaudit.audit.diagnosis.QuorumFaults;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
@@ -64,7 +64,7 @@ final class LostBranches {
 
     /** The commands come in the order main branch, other branch. */
     private static Action choose(Analysis analysis, Branch other, String words) {
-        String voters = QuorumAtEnd.of(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
+        String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
         Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each of these commands lists what its choice loses, and "
             + "its plan saves the messages of lost topics.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {

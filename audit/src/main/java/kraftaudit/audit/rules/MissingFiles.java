@@ -19,7 +19,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
@@ -208,7 +208,7 @@ public final class MissingFiles {
             .flatMap(change -> change.grantingVoters().stream()).map(VoterKey::id).collect(Collectors.toSet());
         for (CaptureHistory.OtherDirectory other : input.cluster().others()) {
             int id = other.id().nodeId().orElse(-1);
-            boolean voter = voted.contains(id) || QuorumAtEnd.of(input.analysis()).forgetful().contains(id);
+            boolean voter = voted.contains(id) || QuorumSigns.atEnd(input.analysis()).forgetful().contains(id);
             Optional<CapturedFile> ran = other.scan().directory().files().stream()
                 .filter(file -> file.kind() == FileKind.BROKER_CHECKPOINT || file.kind() == FileKind.CLEAN_SHUTDOWN).findFirst();
             boolean elsewhere = input.cluster().copies().stream()
@@ -228,8 +228,8 @@ public final class MissingFiles {
         }
         // An unformatted disk has no meta.properties, so the loop above misses it. The settings beside it name its node.
         for (NodeCopy node : input.analysis().nodes()) {
-            boolean voter = QuorumAtEnd.of(input.analysis()).voters().contains(node.id());
-            if (voter && QuorumAtEnd.hasNoLog(input.analysis(), node.id()) && reported.add(node.id())) {
+            boolean voter = QuorumSigns.atEnd(input.analysis()).voters().contains(node.id());
+            if (voter && QuorumSigns.hasNoLog(input.analysis(), node.id()) && reported.add(node.id())) {
                 voterWithoutLog(input, verdict, node.id(), node.disks().get(0).label());
             }
         }

@@ -23,7 +23,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.rules.FormattedIds.Node;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
@@ -152,7 +152,7 @@ final class NodeRules {
     }
 
     private static Assessment newDisk(ClusterInput input, int voter, DirectoryId old) {
-        List<Integer> others = QuorumAtEnd.of(input.analysis()).voters().stream().filter(id -> id != voter).toList();
+        List<Integer> others = QuorumSigns.atEnd(input.analysis()).voters().stream().filter(id -> id != voter).toList();
         Action replace = Action.of(Action.Type.ADMINISTER, "Remove voter " + voter + " with its old directory id "
             + "(kafka-metadata-quorum.sh remove-controller --controller-id " + voter + " --controller-directory-id=" + old
             + "), then run add-controller on node " + voter + ".");

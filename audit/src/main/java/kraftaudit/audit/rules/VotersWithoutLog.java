@@ -7,11 +7,12 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** What to do about voters whose log directories are here without a metadata log. */
 final class VotersWithoutLog {
@@ -21,8 +22,8 @@ final class VotersWithoutLog {
 
     /** Empty where the copies do not show enough to say more than the rule's page does. */
     static List<Assessment> assess(Analysis analysis, int node) {
-        QuorumAtEnd quorum = QuorumAtEnd.of(analysis);
-        List<Integer> empty = quorum.voters().stream().filter(id -> QuorumAtEnd.hasNoLog(analysis, id)).toList();
+        QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
+        List<Integer> empty = quorum.voters().stream().filter(id -> QuorumSigns.hasNoLog(analysis, id)).toList();
         if (!empty.contains(node)) {
             return List.of();
         }
@@ -55,7 +56,7 @@ final class VotersWithoutLog {
             + ": it was not copied, or the disk was emptied")).about(empty)
             .because("A voter with an empty log can help to elect a leader that lacks committed records. It is safe to start "
                 + "once the other voters have elected one.")
-            .needs(Action.start(others)).needs(QuorumAtEnd.WAIT_FOR_LEADER)
+            .needs(Action.start(others)).needs(Action.WAIT_FOR_LEADER)
             .needs(Action.of(Action.Type.START_LAST, quorum.forgetful(), "")).needs(rejoin);
     }
 

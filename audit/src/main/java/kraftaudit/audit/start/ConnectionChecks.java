@@ -8,7 +8,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
@@ -20,6 +20,7 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 
@@ -44,7 +45,7 @@ final class ConnectionChecks {
     private ConnectionChecks(Analysis analysis) {
         this.analysis = analysis;
         settings = ClusterSettings.of(analysis);
-        quorum = QuorumAtEnd.of(analysis);
+        quorum = QuorumSigns.atEnd(analysis);
     }
 
     static List<Problem> of(Analysis analysis) {

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Whether a failed log directory stops a node, and what shows that it did. */
 final class DirectoryFailure {
@@ -27,7 +28,7 @@ final class DirectoryFailure {
             return problem;
         }
         List<Object> roots = new ArrayList<>(problem.assessment().orElseThrow().rootCauses());
-        QuorumAtEnd quorum = QuorumAtEnd.of(analysis);
+        QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         if (quorum.hasNoLeader() && !quorum.electionsFail() && quorum.down().contains(problem.node())) {
             roots.add(Liveness.LOST_TAIL);
         }

@@ -14,7 +14,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
@@ -151,7 +151,7 @@ final class IdentityChecks {
     /** A controller of a dynamic quorum has to say how it joins, even to format one more directory. */
     private Action format(String first) {
         boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
-            .orElse(QuorumAtEnd.of(analysis).voters().contains(node.id()));
+            .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
         return Action.of(Type.REPAIR_FILES, first + "If a disk should be mounted there, mount it. If it is a new one, format it. "
             + "This command leaves the other directories as they are." + (joins ? " --standalone would begin a second quorum."
             : ""))

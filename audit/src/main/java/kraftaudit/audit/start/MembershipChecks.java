@@ -9,7 +9,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
@@ -19,6 +19,7 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.state.Kind;
 
 /** N02 and N15: the roles and addresses in the settings, compared with what the metadata expects of each node. */
@@ -31,7 +32,7 @@ final class MembershipChecks {
     private MembershipChecks(Analysis analysis) {
         this.analysis = analysis;
         settings = ClusterSettings.of(analysis);
-        quorum = QuorumAtEnd.of(analysis);
+        quorum = QuorumSigns.atEnd(analysis);
     }
 
     static List<Problem> of(Analysis analysis) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
@@ -234,7 +234,7 @@ final class MessageChecks {
      */
     private void aheadOfMetadata() {
         List<Replica> ahead = rows.where(one -> analysis.recovery().isEmpty() && one.isServed() && isAheadOfMetadata(one));
-        String voters = QuorumAtEnd.of(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
+        String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
         add("N05", Effect.BROKEN, ahead, "it has messages with a later leader epoch than the metadata knows in "
             + BrokerRows.names(ahead) + ", so those replicas cannot come back into sync",
             Action.of(Type.FOLLOW_UP, "The metadata is older than the partitions. Stop all nodes and copy them again; a recovery "

@@ -17,7 +17,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Fate;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -31,6 +31,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /**
  * What happens when the copied nodes of a cluster start.
@@ -188,7 +189,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
 
     /** A node that is down does not know what was decided since, such as an unclean election. */
     private static boolean hasLatestMetadata(Analysis analysis) {
-        QuorumAtEnd quorum = QuorumAtEnd.of(analysis);
+        QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         List<BrokerCopy> nodes = analysis.replicas().nodes();
         return nodes.stream().anyMatch(node -> node.metadataEnd() > 0 && quorum.voters().contains(node.id()))
             && (quorum.voters().size() == 1 || nodes.size() > 1);

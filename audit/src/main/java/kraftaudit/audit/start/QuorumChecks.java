@@ -17,7 +17,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -71,7 +71,7 @@ final class QuorumChecks {
         });
         // A lone controller that names another address is about to join a quorum elsewhere.
         boolean asksOnlyThese = controllers.size() > 1 || controllers.stream().allMatch(QuorumChecks::asksItself);
-        if (!allHere || !asksOnlyThese || analysis.last().offset() >= 0 || !QuorumAtEnd.of(analysis).voters().isEmpty()) {
+        if (!allHere || !asksOnlyThese || analysis.last().offset() >= 0 || !QuorumSigns.atEnd(analysis).voters().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(Problem.ofNodes("N02", Effect.BROKEN, WorkChecks.ids(controllers), "no leader can be elected, because "
@@ -83,7 +83,7 @@ final class QuorumChecks {
 
     /** Whether all voters are here, and have never run since they were formatted. */
     static boolean isNewCluster(Analysis analysis) {
-        List<Integer> voters = QuorumAtEnd.of(analysis).voters();
+        List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
         return analysis.last().offset() < 0 && !voters.isEmpty() && voters.stream().allMatch(id -> isFormattedOnly(analysis, id))
             && analysis.nodes().stream().flatMap(node -> node.disks().stream()).noneMatch(Disk::servedBroker);
     }

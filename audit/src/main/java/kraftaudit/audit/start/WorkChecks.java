@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.diagnosis.QuorumAtEnd;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
@@ -81,7 +81,7 @@ final class WorkChecks {
             return analysis.migration().filter(Migration::isBeforeImport).isEmpty()
                 && analysis.end().filter(end -> !end.isPartial() && end.count(Kind.BROKER) > 0).isPresent();
         }
-        List<Integer> voters = QuorumAtEnd.of(analysis).voters();
+        List<Integer> voters = QuorumSigns.atEnd(analysis).voters();
         return !voters.isEmpty() && ids(settings.controllers()).containsAll(voters)
             && analysis.nodes().stream().noneMatch(NodeCopy::hasFolders);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 import org.junit.jupiter.api.Test;
 
 /** A voter with an older disk has forgotten what it acknowledged, so its vote must not decide an election. */

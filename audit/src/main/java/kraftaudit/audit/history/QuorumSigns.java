@@ -1,0 +1,69 @@
+package kraftaudit.audit.history;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.identity.FileReading;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
+import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
+
+/** Reads what the copies show about the voters at the end. {@link QuorumAtEnd} draws the conclusions. */
+public final class QuorumSigns {
+    private QuorumSigns() {
+    }
+
+    /** Worked out once for each analysis. */
+    public static QuorumAtEnd atEnd(Analysis analysis) {
+        return analysis.derived(QuorumAtEnd.class, QuorumSigns::examine);
+    }
+
+    private static QuorumAtEnd examine(Analysis analysis) {
+        if (analysis.recovery().isPresent()) {
+            return QuorumAtEnd.recovered(analysis.recovery().get().voters());
+        }
+        List<CopyHistory> copies = analysis.cluster().series().current();
+        List<Ballot> ballots = copies.stream().flatMap(copy -> state(copy).stream()
+            .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent()))).toList();
+        List<Integer> behind = analysis.unplanned().stream()
+            .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
+        List<Voter> voters = voters(analysis, copies).stream()
+            .map(id -> new Voter(id, analysis.replicas().liveness(id), behind.contains(id), hasNoLog(analysis, id))).toList();
+        return QuorumAtEnd.of(voters, ballots, Math.max(0, analysis.last().epoch()));
+    }
+
+    /** Whether a node's log directories are here, and none of them has a metadata log, although the quorum has written one. */
+    public static boolean hasNoLog(Analysis analysis, int node) {
+        boolean formatted = analysis.cluster().others().stream()
+            .anyMatch(other -> other.id().nodeId().equals(OptionalInt.of(node)));
+        boolean here = formatted || analysis.nodes().stream().anyMatch(copy -> copy.id() == node);
+        return analysis.last().offset() >= 0 && here
+            && analysis.cluster().copies().stream().noneMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
+            && analysis.nodes().stream().noneMatch(copy -> copy.id() == node && copy.disks().get(0).hasMetadataLog());
+    }
+
+    private static Optional<QuorumState> state(CopyHistory copy) {
+        return copy.scan().quorumState().flatMap(FileReading::value);
+    }
+
+    /** From the log, or else from what a node that has no log yet knows. */
+    private static List<Integer> voters(Analysis analysis, List<CopyHistory> copies) {
+        Stream<Collection<Integer>> logged = analysis.cluster().main().stream()
+            .flatMap(main -> main.spans().stream().reduce((first, last) -> last).stream())
+            .flatMap(span -> span.voters().stream()).map(VoterSet::ids);
+        Stream<Collection<Integer>> noted = copies.stream().flatMap(copy -> state(copy).stream()).map(QuorumState::currentVoters);
+        Stream<Collection<Integer>> formatted = copies.stream().flatMap(copy -> copy.state().voters().at(0).value().stream())
+            .map(VoterSet::ids);
+        Stream<Collection<Integer>> configured = analysis.settings().values().stream().map(ServerSettings::voterIds);
+        return Stream.of(logged, noted, formatted, configured).flatMap(sets -> sets).filter(ids -> !ids.isEmpty()).findFirst()
+            .map(ids -> ids.stream().distinct().sorted().toList()).orElse(List.of());
+    }
+}

@@ -1,0 +1,96 @@
+package kraftaudit.audit.replicas;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.nodes.NodeSigns.Sign;
+import kraftaudit.replay.nodes.NodeStates;
+import kraftaudit.replay.state.Brokers;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.state.Value;
+
+/** Reads the signs of life and death off the copies. {@link NodeStates} draws the conclusions. */
+final class CopySigns {
+    /** A broker that is killed is fenced within its session timeout. */
+    private static final long FENCED_WITHIN_MS = 60_000;
+
+    private CopySigns() {
+    }
+
+    /** @param allStopped whether even the brokers that were not copied count as stopped */
+    static NodeStates states(CaptureHistory cluster, Optional<ClusterState> state, List<BrokerCopy> nodes, TextLogs logs,
+                             Predicate<BrokerCopy> lostWrites, boolean allStopped) {
+        Map<Integer, Entity> registrations = new HashMap<>();
+        Map<Integer, Broker.Phase> phases = new HashMap<>();
+        state.ifPresent(end -> end.entities(Kind.BROKER).forEach(broker -> {
+            registrations.put(broker.nodeId(), broker);
+            phases.put(broker.nodeId(), Broker.of(end, broker).phase());
+        }));
+        List<Integer> voters = cluster.main().flatMap(main -> main.spans().stream().reduce((first, last) -> last))
+            .flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of());
+        List<NodeSigns> signs = nodes.stream()
+            .map(node -> of(node, cluster, Optional.ofNullable(registrations.get(node.id())), logs, lostWrites)).toList();
+        return new NodeStates(signs, voters, phases, cluster.options().stoppedNodes(), allStopped);
+    }
+
+    static NodeSigns of(BrokerCopy copy, CaptureHistory cluster, Optional<Entity> registration, TextLogs logs,
+                        Predicate<BrokerCopy> lostWrites) {
+        NodeCopy node = copy.node();
+        Optional<CopyHistory> history = BrokerCopy.history(node, cluster);
+        List<CopyNotes> notes = node.disks().stream().flatMap(disk -> disk.notes().stream()).toList();
+        List<CopyNotes.Kafka> seen = notes.stream().map(CopyNotes::kafka).toList();
+        Map<Sign, Boolean> signs = new EnumMap<>(Sign.class);
+        signs.put(Sign.HAS_METADATA_LOG, copy.metadataEnd() > 0);
+        signs.put(Sign.HAS_PARTITIONS, node.hasFolders());
+        signs.put(Sign.SEEN_RUNNING, seen.contains(CopyNotes.Kafka.RUNNING));
+        signs.put(Sign.SAID_STOPPED, seen.contains(CopyNotes.Kafka.STOPPED) || cluster.options().wasStopped(copy.id()));
+        signs.put(Sign.BLOCKED, history.filter(BrokerCopy::isBlocked).isPresent());
+        signs.put(Sign.SOME_DISK_CLOSED, node.disks().stream().anyMatch(Disk::stoppedInOrder));
+        signs.put(Sign.ALL_DISKS_CLOSED, node.disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
+            .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(Disk::stoppedInOrder));
+        signs.put(Sign.NEW_DISKS, copy.blank());
+        signs.put(Sign.UNFORMATTED, copy.isUnformatted());
+        signs.put(Sign.IN_LAST_EPOCH,
+            history.map(own -> own.held().lastEpoch()).equals(cluster.main().map(main -> main.held().lastEpoch())));
+        Optional<HeldOffsets> log = history.map(CopyHistory::held).filter(held -> !held.isEmpty());
+        if (log.isPresent() && registration.isPresent()) {
+            signs.put(Sign.REGISTERED_LATER, registration.get().value("brokerEpoch") instanceof Value.Number epoch
+                && epoch.number() >= log.get().endOffset());
+            signs.put(Sign.ACTIVE_LATER, wasActiveLater(node, log.get(), registration.get()));
+        }
+        signs.values().removeIf(present -> !present);
+        long lastNote = notes.stream().mapToLong(note -> note.from().toEpochMilli()).max().orElse(-1);
+        return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
+            () -> lostWrites.test(copy));
+    }
+
+    private static boolean wasActiveLater(NodeCopy node, HeldOffsets log, Entity broker) {
+        Predicate<Origin> later = at -> !at.checkpoint() && at.offset() >= log.endOffset();
+        Predicate<Origin> afterSession = at -> at.epoch() == log.lastEpoch().orElse(-1)
+            && at.timestamp() - node.lastTime() > FENCED_WITHIN_MS;
+        return broker.origin(Brokers.IN_CONTROLLED_SHUTDOWN).filter(later).isPresent()
+            || broker.origin(Brokers.FENCED).filter(later).filter(afterSession).isPresent();
+    }
+
+    private static long lastStart(TextLogs logs, int node) {
+        return logs.ofNode(node).stream().flatMap(log -> log.processes().stream()).filter(KafkaProcess::startSeen)
+            .flatMapToLong(process -> process.first().utc().stream()).max().orElse(-1);
+    }
+}

@@ -1,0 +1,68 @@
+package kraftaudit.replay.nodes;
+
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import kraftaudit.replay.cluster.Broker;
+
+/**
+ * What the files of one copied node show about its process. Times are in milliseconds since 1970, and negative if unknown.
+ *
+ * @param phase      that of its broker at the end of the metadata log
+ * @param lastRecord the time at which its own metadata log ends
+ * @param lastNote   when {@code collect} last ran on it
+ * @param lastStart  the last start in its text logs
+ * @param lostWrites whether its partitions lack what was written to them; asked only if it matters, since it is slow to find out
+ */
+public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRecord, long lastNote, long lastStart,
+                        BooleanSupplier lostWrites) {
+    public NodeSigns {
+        signs = Set.copyOf(signs);
+    }
+
+    /** Single observations. None of them is a conclusion. */
+    public enum Sign {
+        HAS_METADATA_LOG,
+        HAS_PARTITIONS,
+        /** {@code collect} saw the process. */
+        SEEN_RUNNING,
+        /** {@code collect} saw no process, or the user says that it was stopped. */
+        SAID_STOPPED,
+        /** A repair that was begun keeps it from starting. */
+        BLOCKED,
+        SOME_DISK_CLOSED,
+        /** Kafka counts a shutdown as clean only if every log directory says so. */
+        ALL_DISKS_CLOSED,
+        /** Its disks were replaced by newly formatted ones. */
+        NEW_DISKS,
+        UNFORMATTED,
+        /** Its broker registered after the end of its own metadata log. */
+        REGISTERED_LATER,
+        /** Its broker shut down, or was fenced or unfenced, well after the end of its own metadata log. */
+        ACTIVE_LATER,
+        /** Its metadata log ends in the last epoch. A new leader of the quorum gives every broker a new session. */
+        IN_LAST_EPOCH
+    }
+
+    public boolean has(Sign sign) {
+        return signs.contains(sign);
+    }
+
+    /** Whether its files may have changed while they were copied, or since. */
+    public boolean mayHaveChanged() {
+        boolean stopped = has(Sign.SAID_STOPPED) || has(Sign.NEW_DISKS) || has(Sign.SOME_DISK_CLOSED);
+        return has(Sign.SEEN_RUNNING) || ranOn(stopped) || !stopped && !isFenced();
+    }
+
+    boolean isFenced() {
+        return phase == Broker.Phase.FENCED || phase == Broker.Phase.SHUT_DOWN;
+    }
+
+    boolean isOnline() {
+        return phase == Broker.Phase.ONLINE;
+    }
+
+    /** Whether the metadata shows the broker alive after the end of its copy. */
+    boolean ranOn(boolean stopped) {
+        return has(Sign.REGISTERED_LATER) || !stopped && has(Sign.ACTIVE_LATER);
+    }
+}

@@ -1,0 +1,170 @@
+package kraftaudit.replay.nodes;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.NodeSigns.Sign;
+
+/**
+ * Decides which nodes are down at the end. When all nodes die at once nobody is fenced, so the metadata still shows them running,
+ * and only their files can tell.
+ */
+public final class NodeStates {
+    /** An active controller writes twice a second, and the others fetch that at once. */
+    static final long SAME_MOMENT_MS = 2_500;
+    /** A broker that sends no heartbeat is fenced within its session timeout: 9 s by default, 18 s with Strimzi. */
+    private static final long SESSION_MS = 30_000;
+    /** Only voters sync the metadata log. Linux writes a broker's back after 30 seconds, every 5 seconds. */
+    private static final long UNSYNCED_MS = 35_000;
+
+    private final List<NodeSigns> nodes;
+    private final List<Integer> voters;
+    private final Map<Integer, Broker.Phase> brokers;
+    private final Set<Integer> named;
+    private final long endTime;
+    private final Map<Integer, Boolean> lostWrites = new HashMap<>();
+    private final Map<Integer, Liveness> all = new TreeMap<>();
+
+    /**
+     * @param nodes      the newest copy of each node
+     * @param brokers    the phases of all registered brokers
+     * @param named      the nodes that the user named as stopped
+     * @param allStopped whether even the brokers that were not copied count as stopped
+     */
+    public NodeStates(List<NodeSigns> nodes, List<Integer> voters, Map<Integer, Broker.Phase> brokers, Collection<Integer> named,
+                      boolean allStopped) {
+        this.nodes = List.copyOf(nodes);
+        this.voters = List.copyOf(voters);
+        this.brokers = Map.copyOf(brokers);
+        this.named = Set.copyOf(named);
+        endTime = nodes.stream().mapToLong(NodeSigns::lastRecord).max().orElse(-1);
+        nodes.forEach(node -> all.put(node.id(), ofCopy(node)));
+        boolean crashAtEnd = !isNamedAsRunning() && nodes.stream()
+            .anyMatch(node -> node.isOnline() && endsWithLog(node) && all.get(node.id()).mayHaveLostWrites());
+        for (NodeSigns node : nodes) {
+            if (crashAtEnd && all.get(node.id()) == Liveness.UNKNOWN && endsWithLog(node)) {
+                all.put(node.id(), Liveness.ENDS_WITH_CRASH);
+            }
+        }
+        boolean quorumIsDown = 2 * voters.stream().filter(id -> liveness(id).mayBeDown()).count() > voters.size();
+        for (NodeSigns node : nodes) {
+            boolean waits = !all.get(node.id()).mayBeDown() && (quorumIsDown || hasNoQuorum(node));
+            boolean endsWithCrash = crashAtEnd && endsWithLog(node);
+            if (waits && (endsWithCrash || node.lastStart() > endTime || hasLostWrites(node))) {
+                all.put(node.id(), Liveness.WAITING);
+            }
+        }
+        boolean othersCrashed = !all.containsValue(Liveness.RUNNING) && (crashAtEnd || haveAllControllersStopped());
+        brokers.forEach((id, phase) -> all.computeIfAbsent(id, key -> switch (phase) {
+            case SHUT_DOWN -> Liveness.STOPPED_CLEANLY;
+            case FENCED -> Liveness.STOPPED;
+            default -> ofUncopied(id, allStopped, othersCrashed);
+        }));
+    }
+
+    public Liveness liveness(int node) {
+        return all.getOrDefault(node, named.contains(node) ? Liveness.STOPPED : Liveness.UNKNOWN);
+    }
+
+    /** What the files of a node show; empty if it was not copied. */
+    public Optional<NodeSigns> signs(int node) {
+        return nodes.stream().filter(signs -> signs.id() == node).findFirst();
+    }
+
+    /**
+     * The nodes of a crash that has left no sign. Empty if a node was seen running, or the copies were made one after the other
+     * while the log grew. One copy that ends early does not show that: its disk can be from a snapshot.
+     */
+    public List<Integer> perhapsCrashed() {
+        List<NodeSigns> unsure = nodes.stream().filter(node -> !all.get(node.id()).mayBeDown()).toList();
+        List<NodeSigns> last = unsure.stream().filter(node -> all.get(node.id()) == Liveness.UNKNOWN && endsWithLog(node))
+            .toList();
+        long earlyVoters = unsure.stream().filter(node -> votes(node) && !last.contains(node)).count();
+        boolean endTogether = last.size() > 1 && earlyVoters <= last.stream().filter(this::votes).count() / 2;
+        boolean live = isNamedAsRunning() || unsure.stream().anyMatch(node -> node.has(Sign.SEEN_RUNNING)) || !endTogether;
+        return live || unsure.stream().filter(node -> node.has(Sign.HAS_PARTITIONS)).count() < 2 ? List.of()
+            : unsure.stream().map(NodeSigns::id).toList();
+    }
+
+    /** With the quorum gone, nobody would have fenced a broker that died with it. */
+    private boolean haveAllControllersStopped() {
+        boolean brokerCrashed = nodes.stream()
+            .anyMatch(node -> node.has(Sign.HAS_PARTITIONS) && node.isOnline() && all.get(node.id()).mayHaveLostWrites());
+        List<NodeSigns> controllers = nodes.stream().filter(this::votes).toList();
+        return !isNamedAsRunning() && brokerCrashed && !controllers.isEmpty()
+            && controllers.stream().allMatch(node -> all.get(node.id()).mayBeDown());
+    }
+
+    private Liveness ofUncopied(int id, boolean allStopped, boolean othersCrashed) {
+        if (allStopped || named.contains(id)) {
+            return Liveness.STOPPED;
+        }
+        return othersCrashed ? Liveness.ENDS_WITH_CRASH : Liveness.UNKNOWN;
+    }
+
+    /** Somebody who names the nodes that were stopped means that the others were not. */
+    private boolean isNamedAsRunning() {
+        return !named.isEmpty();
+    }
+
+    private boolean votes(NodeSigns node) {
+        return !brokers.containsKey(node.id()) || voters.contains(node.id());
+    }
+
+    private long unsynced(NodeSigns node) {
+        return votes(node) ? 0 : UNSYNCED_MS;
+    }
+
+    private boolean endsWithLog(NodeSigns node) {
+        return endTime - node.lastRecord() <= SAME_MOMENT_MS + unsynced(node);
+    }
+
+    /** Whether the metadata log had been standing still for long when {@code collect} ran on the node. */
+    private boolean hasNoQuorum(NodeSigns node) {
+        return node.lastNote() - endTime > SESSION_MS;
+    }
+
+    private Liveness ofCopy(NodeSigns node) {
+        boolean marked = node.has(Sign.SOME_DISK_CLOSED);
+        boolean said = node.has(Sign.SAID_STOPPED) || node.has(Sign.BLOCKED);
+        if (node.has(Sign.SEEN_RUNNING)) {
+            return Liveness.RUNNING;
+        }
+        if (node.ranOn(marked || said)) {
+            return node.isFenced() || said && !marked || othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
+        }
+        if (marked) {
+            return node.has(Sign.ALL_DISKS_CLOSED) ? Liveness.STOPPED_CLEANLY : Liveness.STOPPED;
+        }
+        boolean emptied = node.has(Sign.NEW_DISKS) || node.has(Sign.UNFORMATTED) && node.phase() != Broker.Phase.UNREGISTERED;
+        if (said || node.isFenced() || emptied) {
+            return Liveness.STOPPED;
+        }
+        boolean hasLog = node.has(Sign.HAS_METADATA_LOG);
+        boolean outlived = hasLog && endTime - node.lastRecord() > SESSION_MS + unsynced(node);
+        if (outlived && node.isOnline() && node.has(Sign.IN_LAST_EPOCH)) {
+            return othersCrashed(node) ? Liveness.OLDER_DISK : Liveness.RUNNING;
+        }
+        if (hasLog && !endsWithLog(node) && othersCrashed(node) && !isNamedAsRunning()) {
+            // The others would have fenced it, had it died long before them. It may have taken messages until the end.
+            return Liveness.OLDER_DISK;
+        }
+        return !isNamedAsRunning() && hasLostWrites(node) ? Liveness.LOST_TAIL : Liveness.UNKNOWN;
+    }
+
+    /** Two nodes that end at the same moment were not copied one after the other while they ran. */
+    private boolean othersCrashed(NodeSigns node) {
+        List<NodeSigns> last = nodes.stream().filter(other -> other != node && endsWithLog(other)).toList();
+        return last.size() > 1 && last.stream().anyMatch(other -> other.isOnline() && hasLostWrites(other));
+    }
+
+    private boolean hasLostWrites(NodeSigns node) {
+        return lostWrites.computeIfAbsent(node.id(), id -> node.lostWrites().getAsBoolean());
+    }
+}
