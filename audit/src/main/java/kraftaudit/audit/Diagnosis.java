@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * The findings that share a root cause: what is wrong, how urgent it is, why, and how we know.
@@ -17,16 +18,27 @@ import kraftaudit.replay.health.Incident;
  * @param evidence   places in the capture, as {@code dump} takes them or as names of files
  * @param findings   empty for a doubt that breaks no rule
  * @param incident   the incident that it tells, if any
+ * @param causeKind  such as {@code KILLED}, {@code DISK_FULL} or {@code NOT_SHOWN}; later releases can add kinds
+ * @param causeNodes the nodes at which the cause lies; empty if it lies with the whole cluster, or that is unknown
  */
 public record Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time,
                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Finding> findings,
-                        Optional<Incident> incident) {
+                        Optional<Incident> incident,
+                        String causeKind, List<Integer> causeNodes) {
     public Diagnosis {
         why = List.copyOf(why);
         nodes = List.copyOf(nodes);
         partitions = List.copyOf(partitions);
         evidence = List.copyOf(evidence);
         findings = List.copyOf(findings);
+        causeNodes = List.copyOf(causeNodes);
+    }
+
+    /** A diagnosis whose cause is not shown. */
+    public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
+                     List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident) {
+        this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, CauseKind.NOT_SHOWN.name(),
+            List.of());
     }
 
     /** All of {@link #why} as one text. */

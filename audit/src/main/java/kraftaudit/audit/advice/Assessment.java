@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Blame;
 
 /**
  * What a rule knows about a finding beyond its message. Assessments with equal root causes become one diagnosis.
@@ -16,9 +17,11 @@ import kraftaudit.replay.health.Incident;
  * @param time       when it began, in milliseconds since 1970
  * @param partitions the names of all partitions that have this urgency
  * @param evidence   places beyond that of the finding, such as {@code node2/logs/server.log:48211}
+ * @param blame      the kind of its cause; if it is empty, the rule's page or the incident decides
  */
 public record Assessment(Urgency urgency, Object rootCause, Role role, String summary, List<String> why, OptionalLong time,
-                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Action> actions) {
+                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Action> actions,
+                         Optional<Blame> blame) {
     public Assessment {
         why = List.copyOf(why);
         nodes = List.copyOf(nodes);
@@ -41,7 +44,7 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
 
     public static Assessment of(Urgency urgency, Object rootCause, String summary) {
         return new Assessment(urgency, rootCause, Role.PLAIN, summary, List.of(), OptionalLong.empty(), List.of(), List.of(),
-            List.of(), List.of());
+            List.of(), List.of(), Optional.empty());
     }
 
     /** A root cause of its own that belongs to an incident. */
@@ -67,17 +70,28 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
     }
 
     public Assessment as(Role other) {
-        return new Assessment(urgency, rootCause, other, summary, why, time, nodes, partitions, evidence, actions);
+        return new Assessment(urgency, rootCause, other, summary, why, time, nodes, partitions, evidence, actions, blame);
+    }
+
+    public Assessment blaming(Blame cause) {
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, actions,
+            Optional.of(cause));
+    }
+
+    /** The same, as one event with other root causes. */
+    public Assessment joining(List<Object> others) {
+        return new Assessment(urgency, new Joined(concat(rootCauses(), others)), role, summary, why, time, nodes, partitions,
+            evidence, actions, blame);
     }
 
     public Assessment saying(String other) {
-        return new Assessment(urgency, rootCause, role, other, why, time, nodes, partitions, evidence, actions);
+        return new Assessment(urgency, rootCause, role, other, why, time, nodes, partitions, evidence, actions, blame);
     }
 
     /** With further sentences about the cause. */
     public Assessment because(List<String> sentences) {
         return new Assessment(urgency, rootCause, role, summary, concat(why, sentences), time, nodes, partitions, evidence,
-            actions);
+            actions, blame);
     }
 
     public Assessment because(String sentence) {
@@ -87,25 +101,26 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
     /** @param timestamp negative if it is unknown */
     public Assessment at(long timestamp) {
         OptionalLong known = timestamp < 0 ? OptionalLong.empty() : OptionalLong.of(timestamp);
-        return new Assessment(urgency, rootCause, role, summary, why, known, nodes, partitions, evidence, actions);
+        return new Assessment(urgency, rootCause, role, summary, why, known, nodes, partitions, evidence, actions, blame);
     }
 
     public Assessment about(List<Integer> ids) {
         List<Integer> known = ids.stream().filter(id -> id >= 0).toList();
-        return new Assessment(urgency, rootCause, role, summary, why, time, known, partitions, evidence, actions);
+        return new Assessment(urgency, rootCause, role, summary, why, time, known, partitions, evidence, actions, blame);
     }
 
     public Assessment affecting(List<String> names) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, names, evidence, actions);
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, names, evidence, actions, blame);
     }
 
     public Assessment shownBy(List<String> places) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, places, actions);
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, places, actions, blame);
     }
 
     /** With further actions. */
     public Assessment needs(List<Action> more) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, concat(actions, more));
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, concat(actions, more),
+            blame);
     }
 
     public Assessment needs(Action action) {

@@ -73,7 +73,7 @@ final class IncidentsCommand extends CaptureCommand {
         Page page = new Page(output().style());
         for (CaptureHistory cluster : capture.clusters()) {
             Period part = period.of(cluster).withGap(cluster);
-            ChosenIncidents chosen = wanted.choose(capture.analysis(cluster).orThrow(), part).with(capture.textLogsOf(cluster));
+            ChosenIncidents chosen = wanted.choose(capture.analysis(cluster).orThrow(), part);
             List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,

@@ -10,5 +10,6 @@ import kraftaudit.audit.analysis.Urgency;
  * @param time when it began; null if that is unknown
  */
 public record DiagnosisEntry(Urgency urgency, String summary, String cause, List<String> rules, List<Integer> nodes,
-                             List<String> partitions, List<String> evidence, String clusterId, Optional<String> time) {
+                             List<String> partitions, List<String> evidence, String clusterId, Optional<String> time,
+                             String causeKind, List<Integer> causeNodes) {
 }

@@ -16,8 +16,11 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Blame;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
 final class Group {
@@ -97,9 +100,24 @@ final class Group {
             .flatMap(one -> one.partitions().stream()).distinct().toList();
         List<String> evidence = Stream.concat(findings.stream().map(FindingWords::where),
             all.stream().flatMap(one -> one.evidence().stream())).filter(place -> !place.isEmpty()).distinct().toList();
+        Blame blame = blame(all);
         return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), why(all), lead.time(),
             all.stream().flatMap(one -> one.nodes().stream()).distinct().sorted().toList(), partitions, evidence, findings,
-            incident());
+            incident(), blame.kind().name(), blame.nodes());
+    }
+
+    /** What its rules name; else why its nodes are down at the end, or why they were away during its incident. */
+    private Blame blame(List<Assessment> all) {
+        List<Blame> named = all.stream().flatMap(one -> one.blame().stream()).toList();
+        if (!named.isEmpty()) {
+            return Blame.first(named);
+        }
+        List<Integer> down = all.stream().filter(one -> one.rootCauses().contains(Liveness.LOST_TAIL))
+            .flatMap(one -> one.nodes().stream()).distinct().toList();
+        if (!down.isEmpty() && cluster.isPresent()) {
+            return Histories.of(cluster.get().analysis()).blame(down);
+        }
+        return incident().map(incident -> Blame.of(incident.absences())).orElse(Blame.NONE);
     }
 
     /** So that the summary alone shows how far the trouble goes: its other nodes, or how often the rule is broken. */

@@ -20,6 +20,8 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 
 /** Groups the findings of a report by root cause, and ranks the groups. */
 final class Grouping {
@@ -104,12 +106,23 @@ final class Grouping {
             cause.ifPresentOrElse(group -> group.explain(finding), () -> notes.add(finding));
         }
         for (Assessment assessment : assessments) {
-            Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
+            Assessment worded = completed(assessment, finding);
             Optional<Group> under = cause.filter(any -> assessment.role() != Role.CAUSE_OF_ALL);
             Group group = under.orElseGet(() -> group(cluster, worded));
             group.add(new Group.Member(under.isPresent() ? consequence(worded, group) : worded, Optional.of(finding)));
             causes.computeIfAbsent(finding.ruleId(), id -> new ArrayList<>()).add(Map.entry(finding, group));
         }
+    }
+
+    /** With the message of the finding and the cause on the rule's page, unless it has its own. */
+    private Assessment completed(Assessment assessment, Finding finding) {
+        Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
+        CauseKind cause = page(finding).cause();
+        return assessment.blame().isEmpty() && cause.isShown() ? worded.blaming(new Blame(cause, assessment.nodes())) : worded;
+    }
+
+    private RulePage page(Finding finding) {
+        return pages.computeIfAbsent(finding.ruleId(), id -> RulePage.of(finding.rule()));
     }
 
     /** What is done about the cause deals with its consequence too, unless only the consequence forbids a start. */
@@ -119,7 +132,7 @@ final class Grouping {
         List<Action> actions = assessment.actions().stream()
             .filter(action -> planned.isEmpty() || !held && action.type().holdsBack()).toList();
         return new Assessment(assessment.urgency(), assessment.rootCause(), Role.CONSEQUENCE, assessment.summary(), List.of(),
-            assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions);
+            assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame());
     }
 
     /** From {@link QuorumFaults}, or else from the rule's page. All such findings of a rule are one diagnosis. */
@@ -129,7 +142,7 @@ final class Grouping {
         if (known.isPresent()) {
             return List.of(known.get());
         }
-        RulePage page = pages.computeIfAbsent(finding.ruleId(), id -> RulePage.of(finding.rule()));
+        RulePage page = page(finding);
         Urgency urgency = page.urgencies().get(finding.severity());
         if (urgency == null) {
             return List.of();

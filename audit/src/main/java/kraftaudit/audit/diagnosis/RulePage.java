@@ -14,6 +14,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * The page of a rule, which also says how its findings are treated if they bring no assessment of their own.
@@ -26,9 +27,10 @@ import kraftaudit.audit.analysis.Urgency;
  * @param urgencies for findings of each severity
  * @param allNodes  whether the action is for all nodes of the cluster
  * @param settledByRecovery whether a recovery of the quorum removes the cause, although the rule is not about the metadata log
+ * @param cause     the kind of cause that all its findings have, from a word such as {@code CAUSE=SETTING}
  */
 public record RulePage(String text, Map<Severity, Urgency> urgencies, Action.Type action, boolean allNodes,
-    boolean settledByRecovery) {
+    boolean settledByRecovery, CauseKind cause) {
     private static final Pattern SETTINGS = Pattern.compile("(?m)^<!-- (.*) -->\\n");
     /** That of a word which is capitalised only because it comes first. */
     private static final Pattern FIRST_CAPITAL = Pattern.compile("^(?!Kafka|ZooKeeper)[A-Z](?=[a-z]*[ ,])");
@@ -43,10 +45,13 @@ public record RulePage(String text, Map<Severity, Urgency> urgencies, Action.Typ
         Action.Type action = Action.Type.FOLLOW_UP;
         boolean allNodes = false;
         boolean settled = false;
+        CauseKind cause = CauseKind.NOT_SHOWN;
         Matcher settings = SETTINGS.matcher(page);
         for (String word : settings.find() ? settings.group(1).split(" ") : new String[0]) {
             String[] pair = word.split("=");
-            if (pair.length == 2) {
+            if (pair[0].equals("CAUSE")) {
+                cause = CauseKind.valueOf(pair[1]);
+            } else if (pair.length == 2) {
                 urgencies.put(Severity.valueOf(pair[0]), Urgency.valueOf(pair[1]));
             } else if (word.equals("ALL_NODES")) {
                 allNodes = true;
@@ -56,7 +61,7 @@ public record RulePage(String text, Map<Severity, Urgency> urgencies, Action.Typ
                 action = Action.Type.valueOf(word);
             }
         }
-        return new RulePage(settings.replaceFirst(""), Map.copyOf(urgencies), action, allNodes, settled);
+        return new RulePage(settings.replaceFirst(""), Map.copyOf(urgencies), action, allNodes, settled, cause);
     }
 
     private static String read(String id) {

@@ -222,7 +222,7 @@ public final class CompliancePackage {
         outputs.put("outcomes.csv", AuditCsv.render(report, csvRaw));
         outputs.put("findings.csv", AuditCsv.findings(report, csvRaw));
         outputs.put("incidents.csv", IncidentsCsv.render(capture.analyses().stream()
-            .map(analysis -> ChosenIncidents.of(analysis).with(capture.textLogsOf(analysis.cluster()))).toList(), csvRaw));
+            .map(ChosenIncidents::of).toList(), csvRaw));
         if (!capture.textLogs().files().isEmpty()) {
             outputs.put("logs.csv", period.logs());
         }

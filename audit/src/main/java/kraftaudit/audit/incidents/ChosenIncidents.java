@@ -12,7 +12,6 @@ import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Coverage;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
@@ -23,10 +22,9 @@ import kraftaudit.replay.state.Kind;
  *
  * @param incidents worst first, then the routine
  * @param changes   what people changed in the period
- * @param textLogs  those of the cluster, which may state causes
  */
 public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean assumedMinIsr, List<Incident> incidents,
-    List<Change> changes, Replicas replicas, TextLogs textLogs) {
+    List<Change> changes, Replicas replicas) {
     /** All of them. */
     public static ChosenIncidents of(Analysis analysis) {
         return of(analysis, Period.ofOffsets(0, Long.MAX_VALUE), Wanted.ALL);
@@ -39,18 +37,13 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
             analysis.incidents().stream().filter(incident -> overlaps(incident, period, to) && isWanted(incident, wanted))
             .toList(),
             analysis.journal().changes().stream().filter(change -> change.at().offset() >= period.from()
-            && change.at().offset() < to && wanted.wants(change)).toList(), analysis.replicas(), TextLogs.NONE);
-    }
-
-    /** The same incidents, with the causes that these text logs state. */
-    public ChosenIncidents with(TextLogs logs) {
-        return new ChosenIncidents(cluster, coverage, assumedMinIsr, incidents, changes, replicas, logs);
+            && change.at().offset() < to && wanted.wants(change)).toList(), analysis.replicas());
     }
 
     /** Without the incidents that fail a test. */
     public ChosenIncidents only(Predicate<Incident> wanted) {
         return new ChosenIncidents(cluster, coverage, assumedMinIsr, incidents.stream().filter(wanted).toList(), changes,
-            replicas, textLogs);
+            replicas);
     }
 
     private static boolean overlaps(Incident incident, Period period, long to) {

@@ -78,7 +78,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             incident.before().stream().map(change -> new EarlierChange(Times.iso(change.at().timestamp()), change.at().offset(),
             ChangeSentences.of(change))).toList(),
             incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.replicas())),
-            StatedCause.of(incident, cluster.textLogs()).stream().map(cause -> new LoggedCause(cause.node(),
+            StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
                 Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList());
     }
 

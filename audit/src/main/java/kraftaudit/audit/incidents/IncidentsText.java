@@ -47,7 +47,7 @@ public final class IncidentsText {
         page.blank().line(0, 3, rank + "  " + IncidentWords.sentence(IncidentWords.summary(incident)));
         int named = details ? NAMED_IN_DETAIL : NAMED;
         IncidentFactSheet.of(incident, chosen.replicas(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
-        StatedCause.facts(incident, chosen.textLogs(), named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
+        StatedCause.facts(incident, named).forEach(fact -> fact(page, fact.get(0), fact.get(1)));
         List<CourseWords.Step> steps = details ? CourseWords.of(incident) : List.of();
         for (int i = 0; i < steps.size(); i++) {
             fact(page, i == 0 ? "Course" : "", TimeWords.second(steps.get(i).at().timestamp(), incident.from().timestamp()) + "  "

@@ -24,6 +24,7 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.crash.ClusterAtEnd;
@@ -31,12 +32,14 @@ import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Origin;
 import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Value;
 
@@ -59,7 +62,7 @@ public final class Replicas {
     private Map<Object, List<Replica>> loaded;
     private final Map<Object, List<Replica>> earlier = new HashMap<>();
     private Metadata metadata;
-    private NodeStates signs;
+    private NodeStates states;
     private ElectionForecast forecast;
 
     /** @param state empty if the cluster's topics are unknown */
@@ -105,19 +108,21 @@ public final class Replicas {
     /** What the files show about the process of a node. */
     @SuppressWarnings("exports")
     public Liveness liveness(int node) {
-        return signs().liveness(node);
+        return states().liveness(node);
     }
 
     /** The nodes whose files could be those of a crash that left no sign, or of running nodes that were copied all at once. */
     public List<Integer> perhapsCrashed() {
-        return signs().perhapsCrashed();
+        return states().perhapsCrashed();
     }
 
-    private synchronized NodeStates signs() {
-        if (signs == null) {
-            signs = CopySigns.states(cluster, state, nodes, textLogs, this::showsLostWrites, outdated);
+    /** The states of all nodes at the end. */
+    @SuppressWarnings("exports")
+    public synchronized NodeStates states() {
+        if (states == null) {
+            states = CopySigns.states(cluster, state, nodes, textLogs, this::showsLostWrites, outdated);
         }
-        return signs;
+        return states;
     }
 
     /** Only a crash leaves sound batches behind a hole, or a gap among the segments that were not synced. */
@@ -249,6 +254,18 @@ public final class Replicas {
         return elections.of(partition).stream().filter(one -> one.at().offset() >= election.from().offset()).findFirst()
             .filter(one -> read().containsKey(partition))
             .map(one -> MessageLoss.of(read().get(partition), elections, one, node(one.former()))).orElse(MessageLoss.NOT_COPIED);
+    }
+
+    /** What the text logs say that replicas dropped between an unclean election and the next one of its partition. */
+    public List<NodeLog.Truncation> dropped(Episode election) {
+        Entity partition = election.partition().orElseThrow();
+        long from = election.from().timestamp() - Absences.SLACK_MS;
+        long until = elections.of(partition).stream().map(Elections.Election::at)
+            .filter(next -> next.offset() > election.from().offset() + election.state().replicaCount())
+            .mapToLong(Origin::timestamp).findFirst().orElse(Long.MAX_VALUE);
+        return textLogs.nodes().stream().flatMap(log -> log.truncations().stream())
+            .filter(cut -> cut.partition().equals(partition.name()) && cut.time().utc().isPresent())
+            .filter(cut -> cut.time().millis() >= from && cut.time().millis() < until).toList();
     }
 
     /** Every folder, as its own broker loads it. */

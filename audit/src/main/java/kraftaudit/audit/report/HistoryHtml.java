@@ -91,8 +91,7 @@ final class HistoryHtml {
         page.section("incidents", "Incidents and routine");
         for (int i = 0; i < clusters.size(); i++) {
             heading(clusters.get(i));
-            IncidentsHtml.write(page, answers.clusters().get(i).overview(), clusters.get(i).report().analysis(),
-                clusters.get(i).report().textLogs());
+            IncidentsHtml.write(page, answers.clusters().get(i).overview(), clusters.get(i).report().analysis());
         }
         page.close("section");
     }

@@ -10,7 +10,6 @@ import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.words.IncidentFactSheet;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.TimeWords;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Incident;
 
 /** The incidents of a cluster in the HTML report. */
@@ -23,7 +22,7 @@ final class IncidentsHtml {
     private IncidentsHtml() {
     }
 
-    static void write(HtmlPage page, Overview overview, Analysis analysis, TextLogs logs) {
+    static void write(HtmlPage page, Overview overview, Analysis analysis) {
         List<Incident> incidents = overview.incidents();
         if (incidents.isEmpty()) {
             page.element("p", overview.coverage().from().isEmpty() ? "No record of the log could be examined."
@@ -46,7 +45,7 @@ final class IncidentsHtml {
                 page.open("figure").raw(new IncidentChart(incident, analysis.last()).svg()).close("figure");
             }
             page.facts(Stream.concat(IncidentFactSheet.of(incident, analysis.replicas(), NAMED).stream(),
-                StatedCause.facts(incident, logs, NAMED).stream()).toList());
+                StatedCause.facts(incident, NAMED).stream()).toList());
             page.close("article");
         }
         overview.routine().ifPresent(routine -> page.element("p", "Routine: " + routine + "."));

@@ -9,7 +9,7 @@ import kraftaudit.audit.diagnosis.DiagnosisEntry;
 /** The diagnoses and the plan as JSON entries and as CSV. */
 public final class TriageTables {
     private static final List<String> DIAGNOSES = List.of("cluster_id", "rank", "urgency", "summary", "cause", "rules", "nodes",
-        "partitions", "evidence", "time");
+        "partitions", "evidence", "time", "cause_kind", "cause_nodes");
     /** The header of the plan as CSV. */
     public static final List<String> PLAN_COLUMNS = List.of("cluster_id", "step", "action", "nodes", "text", "commands");
 
@@ -24,7 +24,8 @@ public final class TriageTables {
     @SuppressWarnings("exports")
     public static List<DiagnosisEntry> entriesOf(List<Diagnosis> diagnoses) {
         return diagnoses.stream().map(one -> new DiagnosisEntry(one.urgency(), one.summary(), one.cause(), one.rules(),
-            one.nodes(), one.partitions(), one.evidence(), one.clusterId(), Times.iso(one.time()))).toList();
+            one.nodes(), one.partitions(), one.evidence(), one.clusterId(), Times.iso(one.time()), one.causeKind(),
+            one.causeNodes())).toList();
     }
 
     /** @param raw whether text that looks like a formula stays as it is */
@@ -34,7 +35,7 @@ public final class TriageTables {
         for (DiagnosisEntry one : entries(triage)) {
             cells.text(one.clusterId()).number(++rank).text(one.urgency().name()).text(one.summary()).text(one.cause())
                 .text(list(one.rules())).text(list(one.nodes())).text(list(one.partitions())).text(list(one.evidence()))
-                .text(one.time()).end();
+                .text(one.time()).text(one.causeKind()).text(list(one.causeNodes())).end();
         }
         return cells.toString();
     }

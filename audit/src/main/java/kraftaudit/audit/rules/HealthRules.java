@@ -73,9 +73,12 @@ final class HealthRules {
     }
 
     private static List<Assessment> assess(ClusterInput input, Incident incident, Episode first) {
-        return first.type() == Episode.Type.UNCLEAN_ELECTION
-            ? UncleanElections.of(input.analysis(), incident, LoggedTruncations.lostIn(input, incident))
-            : List.of(IncidentAssessments.of(input, incident));
+        if (first.type() == Episode.Type.UNCLEAN_ELECTION) {
+            return UncleanElections.of(input.analysis(), incident);
+        }
+        Assessment own = IncidentAssessments.of(input, incident);
+        Assessment.Role underPattern = own.partitions().isEmpty() ? Assessment.Role.DETAIL : Assessment.Role.CONSEQUENCE;
+        return RepeatedTrouble.of(input.analysis(), incident).map(all -> List.of(all, own.as(underPattern))).orElse(List.of(own));
     }
 
     private static void planned(ClusterInput input, Verdict verdict) {

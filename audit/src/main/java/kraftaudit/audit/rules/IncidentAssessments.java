@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.Nodes;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -19,6 +20,9 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 
@@ -54,8 +58,32 @@ final class IncidentAssessments {
         List<String> partitions = incident.episodes().stream()
             .filter(episode -> episode.lasts() || !incident.lasts()).flatMap(episode -> episode.partition().stream())
             .distinct().map(Entity::name).toList();
-        return Assessment.of(urgency(), incident, IncidentWords.course(incident)).at(incident.from().timestamp()).about(nodes)
+        return Assessment.of(urgency(), incident, summary()).at(incident.from().timestamp()).about(nodes)
             .affecting(partitions).because(why()).needs(actions());
+    }
+
+    private String summary() {
+        List<Absence> replaced = incident.absences().stream().filter(absence -> !absence.isStall() && !absence.lasts())
+            .filter(absence -> absence.notice().type() != Notice.Type.DIRECTORY_FAILED).toList();
+        List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
+        if (incident.lasts() || silences.size() != 1 || !isEveryNode(replaced, silences.get(0))) {
+            return IncidentWords.course(incident);
+        }
+        long from = silences.get(0).began().time();
+        long until = replaced.stream().mapToLong(absence -> absence.notice().back().orElseThrow()).max().orElseThrow();
+        String how = replaced.stream().allMatch(absence -> absence.cause() == CauseKind.KILLED) ? "was killed or lost power"
+            : "restarted without a controlled shutdown";
+        return "The whole cluster was down for up to " + TimeWords.lasted(until - from) + " from " + TimeWords.second(from)
+            + ": every node " + how + "." + (incident.offline().isEmpty() ? ""
+            : " " + IncidentWords.sentence(IncidentWords.outage(incident)));
+    }
+
+    /** Whether each of several nodes came back as a new process after a time without a leader, and none had shut down. */
+    private boolean isEveryNode(List<Absence> replaced, Episode silence) {
+        List<Integer> all = Nodes.of(analysis).all();
+        return all.size() > 1 && replaced.stream().map(Absence::node).toList().containsAll(all)
+            && replaced.stream().allMatch(absence -> absence.cause() != CauseKind.STOPPED
+                && absence.notice().at().offset() > silence.from().offset());
     }
 
     private Urgency urgency() {
@@ -96,7 +124,12 @@ final class IncidentAssessments {
         if (!reach.isEmpty()) {
             why.add(String.join(" ", reach));
         }
-        if (incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
+        incident.absences().stream().filter(absence -> absence.cause() == CauseKind.KILLED)
+            .flatMap(absence -> absence.ending().stream()).findFirst().ifPresent(ending -> why.add("The process has no shutdown "
+                + "and no error after " + ending.line() + ". A power loss looks the same as a kill."));
+        boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
+            || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
+        if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
             why.add("The trouble began before the fencing, which waits for broker.session.timeout.ms (9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {

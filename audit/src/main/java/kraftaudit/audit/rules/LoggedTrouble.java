@@ -31,6 +31,8 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {
@@ -160,6 +162,7 @@ final class LoggedTrouble {
         boolean leads = roots.stream().map(heads::get).allMatch(sort::equals) && retention.isEmpty()
             && (shared.isEmpty() || trouble.kind() != Kind.SURVIVED) && !sameEvent.isExplainedByFiles(trouble);
         Assessment assessment = stated(trouble, urgency, new Assessment.Joined(roots)).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
+        assessment = assessment.blaming(new Blame(CauseKind.of(cause(trouble)), assessment.nodes()));
         if (outdated) {
             assessment = assessment.because("The node has run since this text log ends. Add its newer logs.");
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {

@@ -5,19 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogTrouble;
-import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absences;
 
 /**
  * Compares the truncations in a text log with the metadata log, which no client can forge. A replica only drops committed
@@ -71,14 +68,6 @@ final class LoggedTruncations {
             || episode.type() == Episode.Type.UNCLEAN_ELECTION || episode.type() == Episode.Type.LAST_LEADER_RETURNED).toList();
     }
 
-    /** The partitions that text logs show to have lost messages in an incident. */
-    static Set<String> lostIn(ClusterInput input, Incident incident) {
-        LoggedTruncations truncations = new LoggedTruncations(input.analysis());
-        return LogTrouble.of(input.textLogs()).stream().filter(trouble -> trouble.kind() == LogTrouble.Kind.TRUNCATED)
-            .flatMap(trouble -> truncations.parts(trouble).stream()).filter(part -> part.incident().equals(Optional.of(incident)))
-            .flatMap(part -> part.partitions().stream()).collect(Collectors.toSet());
-    }
-
     List<Part> parts(LogTrouble truncated) {
         Map<Key, List<LogEvent>> byOccasion = new LinkedHashMap<>();
         for (LogEvent event : truncated.events()) {
@@ -96,7 +85,7 @@ final class LoggedTruncations {
             return Optional.empty();
         }
         long time = event.first().millis();
-        List<Episode> ofPartition = occasions.stream().filter(episode -> episode.from().timestamp() <= time + StatedCause.SLACK
+        List<Episode> ofPartition = occasions.stream().filter(episode -> episode.from().timestamp() <= time + Absences.SLACK_MS
             && episode.partition().map(partition -> partition.name()).equals(event.field(Field.PARTITION))).toList();
         return latest(ofPartition.stream().filter(episode -> isNear(episode, time)).toList())
             .or(() -> latest(occasions.stream().filter(episode -> episode.isFailure() && isNear(episode, time)).toList()))
@@ -108,8 +97,8 @@ final class LoggedTruncations {
     }
 
     private static boolean isNear(Episode episode, long time) {
-        return Math.abs(episode.from().timestamp() - time) <= StatedCause.SLACK
-            || episode.ended().filter(end -> Math.abs(end.time() - time) <= StatedCause.SLACK).isPresent();
+        return Math.abs(episode.from().timestamp() - time) <= Absences.SLACK_MS
+            || episode.ended().filter(end -> Math.abs(end.time() - time) <= Absences.SLACK_MS).isPresent();
     }
 
     private Optional<Incident> incident(Episode episode) {

@@ -20,10 +20,10 @@ import kraftaudit.audit.start.StartRules;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
@@ -46,9 +46,8 @@ final class SameEvent {
     SameEvent(ClusterInput input, Nodes nodes) {
         analysis = input.analysis();
         this.nodes = nodes;
-        TextLogs logs = input.textLogs();
         for (Incident incident : analysis.unplanned()) {
-            StatedCause.of(incident, logs)
+            StatedCause.of(incident)
                 .forEach(cause -> incidents.computeIfAbsent(cause.line(), line -> new ArrayList<>()).add(incident));
         }
     }
@@ -103,8 +102,8 @@ final class SameEvent {
 
     private static boolean endsDuring(LogEvent event, Incident incident) {
         long last = event.last().millis();
-        return incident.from().timestamp() - StatedCause.SLACK <= last
-            && (incident.lasts() || last <= incident.until().timestamp() + StatedCause.SLACK);
+        return incident.from().timestamp() - Absences.SLACK_MS <= last
+            && (incident.lasts() || last <= incident.until().timestamp() + Absences.SLACK_MS);
     }
 
     /** Whether the log only says that the node gave up or is waiting, and its files show why. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
@@ -28,17 +27,16 @@ final class UncleanElections {
         this.incident = incident;
     }
 
-    /** @param truncated the partitions that text logs show to have lost messages */
-    static List<Assessment> of(Analysis analysis, Incident incident, Set<String> truncated) {
-        return new UncleanElections(analysis, incident).assessments(truncated);
+    static List<Assessment> of(Analysis analysis, Incident incident) {
+        return new UncleanElections(analysis, incident).assessments();
     }
 
-    private List<Assessment> assessments(Set<String> truncated) {
+    private List<Assessment> assessments() {
         List<Episode> logged = new ArrayList<>();
         Map<Urgency, List<Episode>> elections = new EnumMap<>(Urgency.class);
         for (Episode election : incident.of(Episode.Type.UNCLEAN_ELECTION)) {
             Urgency urgency = urgency(election);
-            if (urgency == Urgency.UNCERTAIN && truncated.contains(election.partition().orElseThrow().name())) {
+            if (urgency == Urgency.UNCERTAIN && !analysis.replicas().dropped(election).isEmpty()) {
                 logged.add(election);
             } else {
                 elections.computeIfAbsent(urgency, key -> new ArrayList<>()).add(election);
@@ -96,7 +94,7 @@ final class UncleanElections {
         List<String> partitions = partitions(elections);
         long time = elections.get(0).from().timestamp();
         String cost = analysis.replicas().areExamined() ? LossWords.of(elections.stream().map(analysis.replicas()::loss).toList())
-            : LossWords.of(incident, analysis.replicas());
+            : "how many messages were lost is unknown without the partition folders";
         String election = election(elections);
         String summary = IncidentWords.sentence(election + ": " + cost);
         if (urgency == Urgency.OVER) {

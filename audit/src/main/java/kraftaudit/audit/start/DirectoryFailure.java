@@ -27,15 +27,14 @@ final class DirectoryFailure {
         if (problem.effect() != Problem.Effect.REFUSES || analysis.replicas().liveness(problem.node()) == Liveness.RUNNING) {
             return problem;
         }
-        List<Object> roots = new ArrayList<>(problem.assessment().orElseThrow().rootCauses());
+        List<Object> roots = new ArrayList<>();
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         if (quorum.hasNoLeader() && !quorum.electionsFail() && quorum.down().contains(problem.node())) {
             roots.add(Liveness.LOST_TAIL);
         }
         analysis.unplanned().stream().filter(incident -> incident.of(Episode.Type.BROKER_DOWN).stream()
             .anyMatch(episode -> episode.node() == problem.node() && episode.lasts())).forEach(roots::add);
-        return problem.assessed(own -> new Assessment(own.urgency(), new Assessment.Joined(roots), Assessment.Role.CAUSE,
-            own.summary(), own.why(), own.time(), own.nodes(), own.partitions(), own.evidence(), own.actions()));
+        return problem.assessed(own -> own.joining(roots).as(Assessment.Role.CAUSE));
     }
 
     /** @param message an id of the catalogue of messages */

@@ -23,8 +23,8 @@ public final class IncidentFactSheet {
                 case UNPROVEN -> "not all of it proven committed";
                 case LOST -> "LOST";
             }));
-        reach(facts, "Offline", incident.offline(), most);
-        reach(facts, "Below min ISR", incident.belowMinIsr(), most);
+        outage(facts, "Offline", incident, incident.offline(), most);
+        outage(facts, "Below min ISR", incident, incident.belowMinIsr(), most);
         reach(facts, "Unclean leader", incident.unclean(), most);
         if (!incident.unclean().isEmpty()) {
             facts.add(List.of("Messages", LossWords.of(incident, replicas)));
@@ -50,10 +50,20 @@ public final class IncidentFactSheet {
         return facts;
     }
 
-    private static void reach(List<List<String>> facts, String name, Reach reach, int most) {
+    private static void outage(List<List<String>> facts, String name, Incident incident, Reach reach, int most) {
         if (!reach.isEmpty()) {
-            facts.add(List.of(name, Names.count(reach.partitions(), "partition") + (reach.longest() == 0 ? "" : " for up to "
-                + TimeWords.lasted(reach.longest()))
+            reach(facts, name, reach, IncidentWords.longest(incident, reach), most);
+        }
+    }
+
+    private static void reach(List<List<String>> facts, String name, Reach reach, int most) {
+        reach(facts, name, reach, reach.longest(), most);
+    }
+
+    private static void reach(List<List<String>> facts, String name, Reach reach, long longest, int most) {
+        if (!reach.isEmpty()) {
+            facts.add(List.of(name, Names.count(reach.partitions(), "partition") + (longest == 0 ? ""
+                : " for up to " + TimeWords.lasted(longest))
                 + (reach.lasting() == 0 ? "" : ", " + Names.number(reach.lasting()) + " still at the end") + ": "
                 + Names.byTopic(reach, most)));
         }

@@ -12,6 +12,8 @@ import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
@@ -36,8 +38,10 @@ public final class IncidentWords {
         return switch (incident.type()) {
             case SPLIT -> "the quorum split: two leaders committed different records";
             case LOST_CHANGES -> lostChanges(incident);
-            case NO_QUORUM_LEADER -> silence(incident) + restarts(incident).map(words -> ", and " + words).orElse("");
-            case ELECTION_STORM -> "the quorum elected a leader " + first.amount() + " times";
+            case NO_QUORUM_LEADER -> Stream.of(clauses(incident, Stream.empty()), List.of(silence(incident)),
+                restarts(incident).stream().toList()).flatMap(List::stream).collect(Collectors.joining(", and "));
+            case ELECTION_STORM -> "the quorum had " + first.amount() + " elections in "
+                + TimeWords.lasted(incident.milliseconds());
             case VOTERS_BEHIND -> voters(incident);
             case REPLICAS_OUT_OF_SYNC -> outOfSync(incident);
             case STUCK_REASSIGNMENT -> stuck(incident);
@@ -60,19 +64,39 @@ public final class IncidentWords {
     private static String silence(Incident incident) {
         List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
         long total = silences.stream().mapToLong(silence -> silence.milliseconds(incident.until())).sum();
-        return "the quorum had no working leader for " + TimeWords.lasted(total)
+        String bound = silences.stream().anyMatch(silence -> silence.amount() > 0) ? "up to " : "";
+        return "the quorum had no working leader for " + bound + TimeWords.lasted(total)
             + (silences.size() == 1 ? "" : " in all (" + silences.size() + " times)");
     }
 
     private static Optional<String> restarts(Incident incident) {
-        List<Integer> controllers = incident.nodes(Episode.Type.CONTROLLER_RESTART);
+        List<Integer> explained = explained(incident).stream().map(Absence::node).toList();
+        List<Integer> controllers = incident.nodes(Episode.Type.CONTROLLER_RESTART).stream()
+            .filter(node -> !explained.contains(node)).toList();
         return controllers.isEmpty() ? Optional.empty() : Optional.of(Names.nodes("controller", controllers) + " restarted");
     }
 
+    private static List<Absence> explained(Incident incident) {
+        return incident.absences().stream().filter(AbsenceWords::isExplained).toList();
+    }
+
+    /** The causes that the history of the nodes shows, and then the records that it does not explain. */
+    private static List<String> clauses(Incident incident, Stream<Cause> records) {
+        List<Absence> explained = explained(incident);
+        Set<Origin> told = explained.stream().map(absence -> absence.notice().at()).collect(Collectors.toSet());
+        return Stream.concat(AbsenceWords.clauses(explained).stream(),
+            CauseWords.of(records.filter(cause -> !told.contains(cause.at()))).stream()).toList();
+    }
+
     private static String unexplained(Incident incident) {
-        Stream<String> brokers = CauseWords.of(incident.of(Episode.Type.BROKER_DOWN).stream().map(Episode::began)).stream();
-        return Stream.concat(brokers, restarts(incident).stream()).collect(Collectors.joining(" and "))
-            + ", and the log does not show whether that was planned";
+        List<String> brokers = clauses(incident, incident.of(Episode.Type.BROKER_DOWN).stream().map(Episode::began));
+        String what = Stream.concat(brokers.stream(), restarts(incident).stream()).collect(Collectors.joining(" and "));
+        if (!explained(incident).isEmpty()) {
+            return what;
+        }
+        boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
+        return what + (brokeOff ? " after losing the lead without a handover, which is how a kill looks"
+            : ", and the log does not show whether that was planned");
     }
 
     private static String causes(Incident incident) {
@@ -81,7 +105,7 @@ public final class IncidentWords {
         Set<Integer> silent = failures.stream().filter(down -> down.began().type() == Cause.Type.FENCED).map(Episode::node)
             .collect(Collectors.toSet());
         Episode first = incident.episodes().get(0);
-        StringBuilder words = new StringBuilder(String.join(", ", CauseWords.of(incident.episodes().stream()
+        StringBuilder words = new StringBuilder(String.join(", ", clauses(incident, incident.episodes().stream()
             .filter(episode -> !isOfQuorum(episode)).map(Episode::trigger)
             .filter(cause -> cause.type() != Cause.Type.STOPPED || !silent.contains(cause.node())))));
         if (first.trigger().type() == Cause.Type.REGISTERED && first.lasts()) {
@@ -90,7 +114,8 @@ public final class IncidentWords {
         if (failures.size() > failed) {
             words.append(" (").append(failures.size()).append(" times)");
         }
-        if (!failures.isEmpty() && failures.stream().allMatch(Episode::isStall)) {
+        boolean onlyStalls = !failures.isEmpty() && failures.stream().allMatch(Episode::isStall);
+        if (onlyStalls && !Blame.of(incident.absences()).kind().isShown()) {
             words.append(failed == 1 ? ", but the same process went on" : ", but the same processes went on");
         }
         List<Integer> before = incident.alreadyDown();
@@ -189,12 +214,18 @@ public final class IncidentWords {
 
     /** Sentences about what was down, when and why, and whether it is over. They leave out what its elections cost. */
     public static String course(Incident incident) {
+        List<Absence> explained = explained(incident);
         if (incident.offline().isEmpty() && incident.belowMinIsr().isEmpty()) {
-            return sentence(preposition(incident) + TimeWords.second(incident.from().timestamp()) + ", " + trigger(incident))
-                + brokersAtEnd(incident);
+            long from = explained.stream().mapToLong(Absence::from).reduce(incident.from().timestamp(), Math::min);
+            boolean missedLate = !explained.isEmpty() && from == incident.from().timestamp();
+            // The records begin after the node went away, so the time that they span would be too short.
+            return sentence((missedLate ? "by " : preposition(incident)) + TimeWords.second(from) + ", " + trigger(incident))
+                + (explained.isEmpty() ? brokersAtEnd(incident) : stillDown(incident));
         }
-        return sentence(outage(incident) + doubt(incident) + ": " + trigger(incident))
-            + (incident.outageLasts() ? "" : stillDown(incident));
+        String outage = outage(incident) + doubt(incident);
+        String story = explained.isEmpty() ? sentence(outage + ": " + trigger(incident))
+            : sentence(trigger(incident)) + " " + sentence(outage);
+        return story + (incident.outageLasts() ? "" : stillDown(incident));
     }
 
     private static String preposition(Incident incident) {
@@ -233,15 +264,24 @@ public final class IncidentWords {
         return afterSilence(incident, episodes, how).orElseGet(() -> ended(episodes, incident.until(), how));
     }
 
-    /** Nobody is fenced while the quorum has no leader, so the outage can have begun with the quorum's last record. */
     private static Optional<String> afterSilence(Incident incident, List<Episode> episodes, String how) {
         Reach reach = Reach.of(episodes, incident.until());
-        long logged = reach.from().orElseThrow().timestamp();
+        return silentSince(incident, reach)
+            .map(from -> Names.count(reach.partitions(), "partition") + Names.verb(reach.partitions(), "was", "were") + how
+                + " for up to " + TimeWords.lasted(longest(incident, reach)) + " from " + TimeWords.second(from));
+    }
+
+    /** Nobody is fenced while the quorum has no leader, so an outage can have begun with the quorum's last record. */
+    private static Optional<Long> silentSince(Incident incident, Reach outage) {
+        long logged = outage.from().orElseThrow().timestamp();
         return incident.of(Episode.Type.NO_QUORUM_LEADER).stream().map(silence -> silence.began().time())
-            .filter(from -> from < logged && !isCut(incident)).findFirst()
-            .map(from -> Names.count(reach.partitions(), "partition")
-                + Names.verb(reach.partitions(), "was", "were") + how + " for up to "
-                + TimeWords.lasted(reach.until().orElseThrow().timestamp() - from) + " from " + TimeWords.second(from));
+            .filter(from -> from < logged && !isCut(incident)).findFirst();
+    }
+
+    /** For how many milliseconds a partition of an outage can have been in it. */
+    static long longest(Incident incident, Reach outage) {
+        Optional<Long> since = outage.lasting() > 0 ? Optional.empty() : silentSince(incident, outage);
+        return since.map(from -> outage.until().orElseThrow().timestamp() - from).orElse(outage.longest());
     }
 
     /** Such as {@code 2 partitions are offline when the log ends, the first since ...}. */

@@ -17,7 +17,13 @@ public final class LossWords {
 
     /** What the unclean elections of an incident cost. */
     public static String of(Incident incident, Replicas replicas) {
-        List<MessageLoss> losses = incident.of(Episode.Type.UNCLEAN_ELECTION).stream().map(replicas::loss).toList();
+        List<Episode> elections = incident.of(Episode.Type.UNCLEAN_ELECTION);
+        List<MessageLoss> losses = elections.stream().map(replicas::loss).toList();
+        List<String> dropped = elections.stream().flatMap(election -> replicas.dropped(election).stream())
+            .map(cut -> cut.partition() + " offsets " + cut.offset() + " to " + (cut.highWatermark() - 1)).distinct().toList();
+        if (!dropped.isEmpty() && losses.stream().allMatch(loss -> loss.atLeast() == 0 && loss.atMost().isEmpty())) {
+            return "the text logs show that committed messages were lost: " + Names.some(dropped.stream());
+        }
         return replicas.areExamined() ? of(losses) : "how many messages were lost is unknown without the partition folders";
     }
 

@@ -73,7 +73,8 @@ class ClusterHistoryTest {
     /** Its about.md has the offsets. Three of the four unclean leaders were the last leader returning. */
     @Test
     void theNightIsOneIncidentAndItsEndAnother() throws Exception {
-        assertEquals(List.of("UNCLEAN_ELECTION PROVEN 12;13 4 15 1 3", "PARTITIONS_OFFLINE UNPROVEN 11;12;13 21 0 0 0"),
+        assertEquals(List.of("UNCLEAN_ELECTION PROVEN 12;13 4 15 1 3", "PARTITIONS_OFFLINE UNPROVEN 11;12;13 21 0 0 0",
+                "UNEXPLAINED_RESTART PROVEN  0 0 0 0"),
             run(NIGHT, "incidents --format csv").csv().stream().filter(row -> row.get("planned").equals("false"))
                 .map(row -> Stream.of("kind", "status", "brokers", "partitions_offline", "partitions_below_min_isr",
                 "unclean_leaders", "last_leaders_returned")

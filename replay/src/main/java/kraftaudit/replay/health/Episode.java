@@ -13,7 +13,8 @@ import kraftaudit.replay.state.PartitionState;
  * @param node      the broker or controller; for a partition, the new leader or the replica that it waits for; otherwise -1
  * @param partition as it was when the episode began
  * @param amount    the min ISR that a partition is below; 1 if an elected replica was out of sync; the number of lost changes or
- *                  of elections; the new metadata.version; 1 if a broker came back without a restart.
+ *                  of elections; the new metadata.version; 1 if a broker came back without a restart; 1 if a time without a
+ *                  leader may have begun later, because the log has no records while the cluster is idle.
  *                  For a voter, how many milliseconds it ends before the others. 0 if that is unknown
  * @param trigger   what it goes back to. Episodes that follow from the same event share this object
  * @param ended     empty if it lasts at the end of the log

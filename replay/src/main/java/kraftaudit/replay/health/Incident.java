@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -21,14 +22,24 @@ import kraftaudit.replay.state.Origin;
  * @param alreadyDown brokers that hold replicas of these partitions and had gone down long before
  * @param before      what people changed shortly before it, the most closely related first. That is no proof of a cause
  * @param lost        the first of the changes that were written and never committed
+ * @param absences    the times when its nodes were away, with what their text logs say about them
  */
+@SuppressWarnings("exports")
 public record Incident(Type type, List<Episode> episodes, Origin until, boolean lasts, Status status, Reach offline,
-                       Reach belowMinIsr, Reach unclean, List<Integer> alreadyDown, List<Change> before, List<Change> lost) {
+                       Reach belowMinIsr, Reach unclean, List<Integer> alreadyDown, List<Change> before, List<Change> lost,
+                       List<Absence> absences) {
     public Incident {
         episodes = List.copyOf(episodes);
         alreadyDown = List.copyOf(alreadyDown);
         before = List.copyOf(before);
         lost = List.copyOf(lost);
+        absences = List.copyOf(absences);
+    }
+
+    /** An incident that does not say why its nodes were away. */
+    public Incident(Type type, List<Episode> episodes, Origin until, boolean lasts, Status status, Reach offline,
+                    Reach belowMinIsr, Reach unclean, List<Integer> alreadyDown, List<Change> before, List<Change> lost) {
+        this(type, episodes, until, lasts, status, offline, belowMinIsr, unclean, alreadyDown, before, lost, List.of());
     }
 
     /** An incident that names no lost change. */
@@ -59,7 +70,8 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
 
     /** The same incident, with the changes that it lost. */
     public Incident withLost(List<Change> changes) {
-        return new Incident(type, episodes, until, lasts, status, offline, belowMinIsr, unclean, alreadyDown, before, changes);
+        return new Incident(type, episodes, until, lasts, status, offline, belowMinIsr, unclean, alreadyDown, before, changes,
+            absences);
     }
 
     /** Whether it is routine. */

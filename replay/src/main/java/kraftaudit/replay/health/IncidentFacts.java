@@ -27,9 +27,11 @@ final class IncidentFacts {
     private final CaptureHistory history;
     private final List<Change> changes;
     private final Origin end;
+    private final Notices notices;
     private final Map<Integer, TreeMap<Long, Episode>> downs = new HashMap<>();
 
-    IncidentFacts(CaptureHistory history, Health health, List<Change> changes, Origin end) {
+    IncidentFacts(CaptureHistory history, Health health, List<Change> changes, Origin end, Notices notices) {
+        this.notices = notices;
         this.history = history;
         this.changes = changes;
         this.end = end;
@@ -66,7 +68,7 @@ final class IncidentFacts {
             last.checkpoint() ? Status.PROVEN : history.status(last.offset(), last.epoch()),
             Reach.of(Episode.only(Episode.Type.OFFLINE, episodes), end), Reach.of(below, end),
             Reach.of(Episode.only(Episode.Type.UNCLEAN_ELECTION, episodes), end), alreadyDown,
-            type.isRoutine() ? List.of() : before(episodes));
+            type.isRoutine() ? List.of() : before(episodes), List.of(), notices.absences(episodes));
     }
 
     private List<Change> before(List<Episode> episodes) {

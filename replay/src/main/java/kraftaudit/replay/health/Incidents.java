@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Journal;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -59,7 +62,16 @@ public final class Incidents {
      */
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes,
         Origin end) {
-        Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end), new Intent(history, quorum));
+        return of(history, health, quorum, changes, end, TextLogs.NONE);
+    }
+
+    /** The same, with what the text logs of the cluster's nodes say about them. */
+    public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
+                                    TextLogs logs) {
+        List<Term> terms = history.main().map(main -> Term.of(history, main)).orElse(List.of());
+        Notices notices = new Notices(new Absences(terms, logs));
+        Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
+            new Intent(history, quorum, terms, notices));
         incidents.brokersAndPartitions(health);
         quorum.forEach(incidents::ofQuorum);
         return incidents.ranked();
@@ -226,12 +238,26 @@ public final class Incidents {
                 default -> EpisodeGroup.series(groups, Thresholds.SERIES);
             };
             for (EpisodeGroup group : together) {
-                found.add(facts.incident(withIntent(type, group), group));
+                addWithIntent(type, group);
             }
         });
         found.sort(Comparator.comparingLong(incident -> incident.from().offset()));
         return Stream.concat(found.stream().filter(incident -> !incident.planned()).sorted(WORST_FIRST),
             found.stream().filter(Incident::planned)).toList();
+    }
+
+    /** A node that was killed during planned work is no part of it. */
+    private void addWithIntent(Incident.Type type, EpisodeGroup group) {
+        Predicate<Episode> abrupt = type == Incident.Type.RESTART ? intent.abruptIn(group) : episode -> false;
+        if (!group.any(abrupt)) {
+            found.add(facts.incident(withIntent(type, group), group));
+            return;
+        }
+        found.add(facts.incident(Incident.Type.UNEXPLAINED_RESTART, group.only(abrupt)));
+        EpisodeGroup rest = group.only(abrupt.negate());
+        if (!rest.episodes().isEmpty()) {
+            found.add(facts.incident(withIntent(type, rest), rest));
+        }
     }
 
     private Incident.Type withIntent(Incident.Type type, EpisodeGroup group) {

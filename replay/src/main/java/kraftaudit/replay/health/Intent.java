@@ -1,40 +1,32 @@
 package kraftaudit.replay.health;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.reader.batch.Run;
+import java.util.function.Predicate;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogPieces;
-import kraftaudit.replay.state.Origin;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Term;
 
 /** Looks for signs that somebody wanted a restart. Without one, it is not called planned. */
 final class Intent {
     private final CaptureHistory history;
     private final List<Episode> upgrades;
     private final List<Event.LeaderChange> leaders;
-    /** The ends of the epochs whose leaders handed over without a pause. */
-    private final List<Cause> handovers = new ArrayList<>();
+    private final List<Term> handovers;
+    private final Notices notices;
 
     /** @param quorum see {@link QuorumHealth} */
-    Intent(CaptureHistory history, List<Episode> quorum) {
+    Intent(CaptureHistory history, List<Episode> quorum, List<Term> terms, Notices notices) {
         this.history = history;
+        this.notices = notices;
         upgrades = Episode.only(Episode.Type.UPGRADE, quorum);
         leaders = history.main().map(main -> main.state().events().only(Event.LeaderChange.class).toList()).orElse(List.of());
-        List<LogPieces.Piece> log = history.main().map(main -> LogPieces.of(history, main)).orElse(List.of());
-        for (int i = 1; i < log.size(); i++) {
-            Run before = log.get(i - 1).run();
-            Run run = log.get(i).run();
-            if (run.baseOffset() == before.endOffset() && run.epoch() != before.epoch()
-                && run.stepAfter(before) < Thresholds.HANDOVER) {
-                leaderOf(before.epoch()).ifPresent(change -> handovers.add(new Cause(Cause.Type.LAST_RECORD, change.leaderId(),
-                    new Origin(before.endOffset() - 1, before.epoch(), before.lastTimestamp(), false))));
-            }
-        }
+        handovers = terms.stream().filter(Term::wasHandedOver).toList();
     }
 
     private Optional<Event.LeaderChange> leaderOf(int epoch) {
@@ -59,6 +51,20 @@ final class Intent {
         return upgrade || isOneAfterAnother(stops) || stops.stream().anyMatch(this::isOrderly);
     }
 
+    /** Chooses the stops of a group that nobody can have wanted, and what followed from them. */
+    Predicate<Episode> abruptIn(EpisodeGroup group) {
+        // A handover can be slow. If other controllers restart in turn, only a text log can show that it was none.
+        boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
+        List<Absence> abrupt = notices.absences(group.episodes()).stream()
+            .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !controllersRoll)).toList();
+        return episode -> abrupt.stream().anyMatch(absence -> isPartOf(episode, absence));
+    }
+
+    private boolean isPartOf(Episode episode, Absence absence) {
+        boolean follows = episode.trigger().node() == absence.node() && episode.trigger().at().equals(absence.notice().at());
+        return follows || notices.absence(episode).filter(own -> Notices.isBrokerOf(absence, own)).isPresent();
+    }
+
     /** Several nodes, each back before the next one left. */
     private static boolean isOneAfterAnother(List<Episode> stops) {
         for (int i = 1; i < stops.size(); i++) {
@@ -73,9 +79,12 @@ final class Intent {
     }
 
     private boolean isOrderly(Episode stop) {
+        if (notices.absence(stop).filter(absence -> absence.cause() == CauseKind.STOPPED).isPresent()) {
+            return true;
+        }
         if (stop.type() == Episode.Type.CONTROLLER_RESTART) {
-            return handovers.stream().anyMatch(handover -> handover.node() == stop.node()
-                && handover.time() <= stop.began().time() && stop.began().time() - handover.time() <= Thresholds.GRACE);
+            return handovers.stream().anyMatch(handover -> handover.leader() == stop.node()
+                && handover.last() <= stop.began().time() && stop.began().time() - handover.last() <= Thresholds.GRACE);
         }
         // Kafka writes no controlled shutdown for a broker that leads nothing, but the broker leaves a file.
         return stop.began().type() != Cause.Type.STOPPED || stop.lasts() && hasCleanShutdownFile(stop.node());

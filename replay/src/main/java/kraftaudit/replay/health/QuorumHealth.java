@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
@@ -83,7 +85,7 @@ public final class QuorumHealth {
         return new Origin(run.endOffset() - 1, run.epoch(), run.lastTimestamp(), false);
     }
 
-    /** A pause means something only if leaders write NoOps much more often than that. */
+    /** A pause means something only if leaders write NoOps much more often than that, or if the voters restarted in it. */
     private void silences() {
         long batches = 0;
         long busy = 0;
@@ -94,14 +96,30 @@ public final class QuorumHealth {
             busy += piece.run().lastTimestamp() - piece.run().firstBatch().timestamp() - piece.run().silenceMs();
         }
         least = Math.max(Thresholds.NO_LEADER, 5 * (busy / batches));
-        for (int i = 1; noOps && i < log.size(); i++) {
+        for (int i = 1; i < log.size(); i++) {
             Run before = log.get(i - 1).run();
             Run run = log.get(i).run();
-            if (run.baseOffset() == before.endOffset() && run.epoch() != before.epoch() && run.stepAfter(before) >= least) {
-                add(Episode.Type.NO_QUORUM_LEADER, 0, new Cause(Cause.Type.LAST_RECORD, leaderOf(before.epoch()), last(before)),
-                    cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
+            if (run.baseOffset() != before.endOffset() || run.epoch() == before.epoch()) {
+                continue;
+            }
+            long pause = run.stepAfter(before);
+            if (noOps ? pause >= least : pause >= Thresholds.NO_LEADER && beginsWithNewProcesses(run)) {
+                Cause began = new Cause(Cause.Type.LAST_RECORD, leaderOf(before.epoch()), last(before));
+                add(Episode.Type.NO_QUORUM_LEADER, noOps ? 0 : 1, began, cause(Cause.Type.QUORUM_LEADER, run.firstBatch()));
             }
         }
+    }
+
+    /** Whether a leader and a majority of several voters register anew as soon as its epoch has begun. */
+    private boolean beginsWithNewProcesses(Run first) {
+        List<Event.RegisterController> all = main.state().events().only(Event.RegisterController.class).toList();
+        Set<Integer> known = all.stream().filter(registered -> registered.at().offset() < first.baseOffset())
+            .map(Event.RegisterController::controllerId).collect(Collectors.toSet());
+        Set<Integer> restarted = all.stream().filter(registered -> registered.at().epoch() == first.epoch())
+            .filter(registered -> registered.at().timestamp() - first.firstBatch().timestamp() <= Thresholds.NO_LEADER)
+            .map(Event.RegisterController::controllerId).filter(known::contains).collect(Collectors.toSet());
+        return leaders.stream().filter(change -> change.at().epoch() == first.epoch() && change.voters().size() > 1)
+            .anyMatch(change -> restarted.contains(change.leaderId()) && 2 * restarted.size() > change.voters().size());
     }
 
     /** The only voter of a quorum elects itself at every start, which is no storm. */

@@ -22,8 +22,6 @@ final class Thresholds {
     static final long NO_LEADER = 10 * SECOND;
     /** After a time without a leader, the nodes that were down with it have registered or are fenced within this time. */
     static final long AFTERMATH = MINUTE;
-    /** Followers wait 2 s for a leader that has died. One that is stopped hands over sooner. */
-    static final long HANDOVER = 1500;
     /** Copies that end closer to each other are taken for a capture of running nodes. */
     static final long EARLY_COPY = MINUTE;
 

@@ -19,6 +19,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Absences;
 
 /**
  * Something in a node's text logs that an operator has to know. The headline of {@code logs} and the rules of the audit both
@@ -114,7 +115,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Whether the node's own metadata log goes on after its text log ends, which then does not show its present state. */
     public static boolean ranAfter(CaptureHistory cluster, NodeLog log) {
         LogTime last = log.last();
-        long end = last.utc().orElse(last.written() + WESTERNMOST) + StatedCause.SLACK;
+        long end = last.utc().orElse(last.written() + WESTERNMOST) + Absences.SLACK_MS;
         return last.isKnown() && log.nodeId().isPresent() && cluster.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().equals(log.nodeId())
                 && copy.epochs().stream().anyMatch(epoch -> epoch.lastTimestamp() > end));

@@ -137,7 +137,8 @@ public final class LogWords {
         return switch (ending.kind()) {
             case FAILED_START -> "failed to start" + at(ending.at()) + ": " + why(ending);
             case HALTED -> "halted" + at(ending.at()) + ": " + why(ending);
-            case STOPPED, SHUTDOWN_UNFINISHED, VANISHED -> "received "
+            case VANISHED -> "ended without a shutdown or an error, after its last line" + at(ending.at());
+            case STOPPED, SHUTDOWN_UNFINISHED -> "received "
                 + ending.stated().flatMap(signal -> signal.field(Field.NAME)).orElse("a signal")
                 + at(ending.stated().orElseThrow().first());
         };

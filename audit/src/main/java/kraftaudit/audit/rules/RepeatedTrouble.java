@@ -1,0 +1,120 @@
+package kraftaudit.audit.rules;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.audit.English;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** Incidents that are over and had the same cause on the same nodes. They are one diagnosis, because it will happen again. */
+final class RepeatedTrouble {
+    private static final int LISTED = 5;
+
+    private final Map<Incident, Assessment> byIncident = new IdentityHashMap<>();
+
+    /** @param nodes empty if it strikes whichever node leads the quorum */
+    private record Pattern(CauseKind cause, List<Integer> nodes) {
+    }
+
+    private RepeatedTrouble(Analysis analysis) {
+        Map<Pattern, List<Incident>> alike = new LinkedHashMap<>();
+        for (Incident incident : analysis.unplanned()) {
+            pattern(incident).ifPresent(pattern -> alike.computeIfAbsent(pattern, key -> new ArrayList<>()).add(incident));
+        }
+        alike.forEach((pattern, incidents) -> {
+            if (incidents.size() > 1) {
+                Assessment all = assess(pattern, incidents);
+                incidents.forEach(incident -> byIncident.put(incident, all));
+            }
+        });
+    }
+
+    /** What an incident has in common with others; empty if it stands alone. */
+    static Optional<Assessment> of(Analysis analysis, Incident incident) {
+        return Optional.ofNullable(analysis.derived(RepeatedTrouble.class, RepeatedTrouble::new).byIncident.get(incident));
+    }
+
+    private static Optional<Pattern> pattern(Incident incident) {
+        List<Absence> absences = incident.absences();
+        Blame blame = Blame.of(absences);
+        boolean oneCause = !absences.isEmpty() && absences.stream().allMatch(absence -> absence.cause() == blame.kind());
+        boolean stalls = absences.stream().allMatch(Absence::isStall);
+        if (incident.lasts() || incident.mayLoseData() || !oneCause || !stalls && blame.kind() != CauseKind.KILLED) {
+            return Optional.empty();
+        }
+        boolean ofLeader = stalls && absences.stream().allMatch(absence -> absence.lostTerm().isPresent());
+        return Optional.of(new Pattern(blame.kind(), ofLeader ? List.of() : blame.nodes()));
+    }
+
+    private static Assessment assess(Pattern pattern, List<Incident> incidents) {
+        List<Absence> absences = incidents.stream().flatMap(incident -> incident.absences().stream())
+            .sorted(Comparator.comparingLong(Absence::from)).toList();
+        long first = absences.get(0).from();
+        String who = pattern.nodes().isEmpty() ? "the active controller" : Names.nodes("node", pattern.nodes());
+        int times = pattern.nodes().size() > 1 ? incidents.size() : absences.size();
+        String summary = who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(absences) + ".";
+        Blame blame = Blame.of(absences);
+        Assessment assessment = Assessment.of(Urgency.OVER, new Assessment.Joined(List.copyOf(incidents)),
+            English.sentences(List.of(summary))).as(Assessment.Role.CAUSE).at(first).about(blame.nodes()).blaming(blame)
+            .needs(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), advice(pattern.cause())));
+        return pattern.nodes().isEmpty() ? assessment.because("Each time, the quorum elected another leader.") : assessment;
+    }
+
+    private static String verb(Pattern pattern) {
+        String was = pattern.nodes().size() > 1 ? "were" : "was";
+        return switch (pattern.cause()) {
+            case KILLED -> was + " killed";
+            case FROZEN -> "froze";
+            case CUT_OFF -> was + " cut off";
+            case OUT_OF_MEMORY -> "ran out of memory";
+            default -> "froze or " + was + " cut off";
+        };
+    }
+
+    private static String length(List<Absence> absences) {
+        long[] known = absences.stream().flatMapToLong(absence -> absence.frozenFor().stream()).sorted().toArray();
+        if (known.length < absences.size()) {
+            return "";
+        }
+        String shortest = TimeWords.lasted(known[0]);
+        String longest = TimeWords.lasted(known[known.length - 1]);
+        return ", for " + (shortest.equals(longest) ? longest : shortest + " to " + longest) + " each";
+    }
+
+    private static String list(List<Absence> absences) {
+        long first = absences.get(0).from();
+        List<String> items = new ArrayList<>();
+        for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
+            String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
+            items.add("node " + absence.node() + " at " + time);
+        }
+        if (absences.size() > LISTED) {
+            items.add(absences.size() - LISTED + " more");
+        }
+        return English.and(items);
+    }
+
+    private static String advice(CauseKind cause) {
+        return switch (cause) {
+            case KILLED -> "Find out what killed Kafka at those times: the kernel's OOM killer, a liveness probe or a reboot.";
+            case FROZEN -> "Look at the host, the garbage collector and the disk at those times.";
+            case CUT_OFF -> "Look at the network between this node and the controllers at those times.";
+            case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
+            default -> "Look at the host, the garbage collector, the disk and the network at those times.";
+        };
+    }
+}

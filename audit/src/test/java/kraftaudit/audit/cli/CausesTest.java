@@ -1,0 +1,111 @@
+package kraftaudit.audit.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import kraftaudit.written.Samples;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first diagnosis names the cause. Each archive in {@code src/test/causes} has a file that says what was done to it. */
+class CausesTest {
+    @TempDir
+    private static Path unpacked;
+
+    static String input(Path root, String name) throws IOException {
+        Path folder = root.resolve(name);
+        if (!Files.exists(folder)) {
+            Captures.unpack(Path.of("src/test/causes", name + ".tar.xz"), Files.createDirectory(folder));
+        }
+        return folder.toString();
+    }
+
+    private static String input(String name) throws IOException {
+        return input(unpacked, name);
+    }
+
+    private static JsonNode audit(String... paths) throws Exception {
+        return Ran.run(Stream.concat(Stream.of("audit", "--format", "json"), Stream.of(paths)).toArray(String[]::new)).json();
+    }
+
+    /** Its urgency, the kind of its cause and the nodes of that. */
+    private static String typed(JsonNode diagnosis) {
+        return diagnosis.get("urgency").asText() + " " + diagnosis.get("causeKind").asText() + " " + diagnosis.get("causeNodes");
+    }
+
+    private static List<String> typedDiagnoses(JsonNode audit) {
+        return audit.get("diagnoses").valueStream().map(CausesTest::typed).toList();
+    }
+
+    private static String first(JsonNode audit, String field) {
+        return audit.get("diagnoses").get(0).get(field).asText();
+    }
+
+    static void assertHas(String text, String... parts) {
+        for (String part : parts) {
+            assertTrue(text.contains(part), () -> "expected \"" + part + "\" in: " + text);
+        }
+    }
+
+    @Test
+    void threeFreezesOfTheLeaderAreOneDiagnosis() throws Exception {
+        JsonNode audit = audit(input("controller-freezes"));
+        assertEquals(List.of("OVER FROZEN [1,2,3]"), typedDiagnoses(audit));
+        assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s", "18:40:22", "18:40:46", "18:41:07");
+        assertHas(audit.get("plan").toString(), "garbage collector");
+    }
+
+    @Test
+    void withoutTextLogsAFreezeIsNotToldFromABrokenNetwork() throws Exception {
+        String nodes = input("controller-freezes");
+        JsonNode audit = audit(nodes + "/node1/data", nodes + "/node2/data", nodes + "/node3/data");
+        assertEquals(List.of("OVER NOT_SHOWN [1,2,3]"), typedDiagnoses(audit));
+        assertHas(first(audit, "summary"), "active controller froze or was cut off 3 times");
+    }
+
+    /** It was down for 110 s. The log has no records while the cluster is idle, so it only gives an upper bound. */
+    @Test
+    void aRestartOfAllNodesIsOneEvent() throws Exception {
+        JsonNode audit = audit(input("whole-cluster-restart"));
+        assertEquals(List.of("OVER NOT_SHOWN [1,2,3]"), typedDiagnoses(audit));
+        assertHas(first(audit, "summary"), "whole cluster was down for up to 1 min 58 s");
+    }
+
+    @Test
+    void aKilledControllerIsNoPartOfPlannedWork() throws Exception {
+        List<CSVRecord> rows = Ran.run("incidents", "--format", "csv", Samples.folder("night-of-trouble").toString()).csv();
+        assertEquals(List.of("false"), rows.stream().filter(row -> row.get("summary").contains("controller 1"))
+            .map(row -> row.get("planned")).toList());
+        assertEquals(List.of("true"), rows.stream().filter(row -> row.get("kind").equals("RESTART"))
+            .filter(row -> row.get("brokers").equals("11")).map(row -> row.get("planned")).toList());
+    }
+
+    @Test
+    void auditAndIncidentsGiveOneAnswer() throws Exception {
+        for (String command : List.of("audit", "incidents")) {
+            assertHas(Ran.run(command, input("dead-after-restore")).flat(), "Nodes 1 and 2 were killed", "for up to 36 s",
+                "events-0 offsets 248 to 327", "clicks-0 offsets 248 to 327");
+        }
+    }
+
+    /** All three nodes lost power, but the files of node 2 do not show it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        full-disk  | DOWN DISK_FULL [1]
+        power-loss | ACT_NOW POWER_LOSS [1,3]
+        """)
+    void theCauseOfAnEmergencyIsTyped(String sample, String expected) throws Exception {
+        Path archive = Samples.all().resolve("emergencies/" + sample + ".tar.xz");
+        assertEquals(expected, typedDiagnoses(audit(archive.toString())).get(0));
+    }
+}

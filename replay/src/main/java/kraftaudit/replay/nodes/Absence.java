@@ -1,0 +1,50 @@
+package kraftaudit.replay.nodes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.LogEvent;
+
+/**
+ * One time when a node was away, from the metadata log and its own text logs together.
+ *
+ * @param lostTerm     its term as leader of the quorum, if that broke off when it went away
+ * @param ending       how the process that was serving ended
+ * @param failedStarts the starts that failed while it was away
+ * @param reported     the line that shows the cause, if the process went on
+ */
+public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, Optional<Ending> ending, List<Ending> failedStarts,
+                      Optional<LogEvent> reported) {
+    public Absence {
+        failedStarts = List.copyOf(failedStarts);
+    }
+
+    public int node() {
+        return notice.node();
+    }
+
+    public boolean lasts() {
+        return notice.back().isEmpty();
+    }
+
+    public boolean isStall() {
+        return notice.type() == Notice.Type.STALL;
+    }
+
+    /** When it began. A leader was away from its last record on, and other nodes are only missed some seconds late. */
+    public long from() {
+        return lostTerm.map(Term::last).orElse(notice.time());
+    }
+
+    /** For how many milliseconds a leader stood still; empty unless both ends of that time are known. */
+    public OptionalLong frozenFor() {
+        Optional<LogEvent> awake = reported.filter(event -> event.is(Absences.LOST_LEAD));
+        return awake.isPresent() ? OptionalLong.of(awake.get().first().millis() - from()) : OptionalLong.empty();
+    }
+
+    /** Whether something shows that it was not part of planned work. */
+    public boolean isAbrupt() {
+        return ending.map(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure()).orElse(lostTerm.isPresent());
+    }
+}

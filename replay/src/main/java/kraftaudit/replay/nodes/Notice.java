@@ -1,0 +1,32 @@
+package kraftaudit.replay.nodes;
+
+import java.util.OptionalLong;
+import kraftaudit.replay.state.Origin;
+
+/**
+ * What the metadata log alone says about a time when a node, or one of its log directories, was away.
+ *
+ * @param at   the record that shows it
+ * @param back when it was over, in milliseconds since 1970; empty if it lasts when the log ends
+ */
+public record Notice(int node, Type type, Origin at, OptionalLong back) {
+    /** How it shows. */
+    public enum Type {
+        CONTROLLED_SHUTDOWN,
+        /** A broker was fenced, and the same process came back. */
+        STALL,
+        /** A broker was fenced or replaced without a controlled shutdown. */
+        FAILURE,
+        /** A broker was down, and the records do not show how that began. */
+        DOWN,
+        DIRECTORY_FAILED,
+        /** A new process of a controller registered. */
+        NEW_CONTROLLER,
+        /** The log of a voter ends early. */
+        VOTER_BEHIND
+    }
+
+    long time() {
+        return at.timestamp();
+    }
+}
