@@ -105,6 +105,9 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             .anyMatch(diagnosis -> diagnosis.findings().isEmpty()
                 || diagnosis.findings().stream().anyMatch(finding -> finding.rule().family().isAboutTheQuorum()));
         List<Answer> brief = new ArrayList<>(cluster.overview().brief());
+        if (triage.diagnoses().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
+            brief.addAll(cluster.overview().facts());
+        }
         if (trouble) {
             brief.add(cluster.recoverFrom());
         }

@@ -28,12 +28,20 @@ import kraftaudit.replay.state.Kind;
  * @param routine   all routine on one line
  * @param brief     the answers that a first screen needs, in short words
  * @param losses    what each incident with an unclean election cost
+ * @param facts     what the cluster is at the end, for a screen without trouble
  */
 public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
-    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses) {
+    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts) {
     public Overview {
         incidents = List.copyOf(incidents);
         brief = List.copyOf(brief);
+        facts = List.copyOf(facts);
+    }
+
+    /** Without facts about the cluster. */
+    public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
+                    List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses) {
+        this(coverage, examined, incidents, routine, brief, nodes, start, losses, List.of());
     }
 
     /** Sentences for a first line. */
@@ -54,13 +62,15 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
             Stream.concat(brief.stream(), ofNodes.stream().skip(1)).toList(), ofNodes,
                 NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
-                Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))));
+                Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),
+            ClusterFacts.of(analysis));
     }
 
     /** See {@link NextStart#under}. */
     Overview under(List<PlanStep> plan, Analysis analysis) {
         NextStart planned = start.under(plan, analysis.cluster());
-        return new Overview(coverage, examined, incidents, routine, brief, NodeAnswer.of(analysis, planned), planned, losses);
+        return new Overview(coverage, examined, incidents, routine, brief, NodeAnswer.of(analysis, planned), planned, losses,
+            facts);
     }
 
     /** The times of the first and the last record. */

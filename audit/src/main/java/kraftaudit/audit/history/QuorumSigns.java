@@ -10,11 +10,13 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
 import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
+import kraftaudit.replay.nodes.Term;
 
 /** Reads what the copies show about the voters at the end. {@link QuorumAtEnd} draws the conclusions. */
 public final class QuorumSigns {
@@ -32,12 +34,15 @@ public final class QuorumSigns {
         }
         List<CopyHistory> copies = analysis.cluster().series().current();
         List<Ballot> ballots = copies.stream().flatMap(copy -> state(copy).stream()
-            .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent()))).toList();
+            .map(state -> new Ballot(copy.id().nodeId().orElse(-1), state.leaderEpoch(), state.leaderId().isPresent(),
+                copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1)))).toList();
         List<Integer> behind = analysis.unplanned().stream()
             .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
         List<Voter> voters = voters(analysis, copies).stream()
             .map(id -> new Voter(id, analysis.replicas().liveness(id), behind.contains(id), hasNoLog(analysis, id))).toList();
-        return QuorumAtEnd.of(voters, ballots, Math.max(0, analysis.last().epoch()));
+        List<Term> terms = analysis.cluster().branches().stream()
+            .flatMap(branch -> Term.of(analysis.cluster(), branch).stream()).toList();
+        return QuorumAtEnd.of(voters, ballots, terms, Math.max(0, analysis.last().epoch()));
     }
 
     /** Whether a node's log directories are here, and none of them has a metadata log, although the quorum has written one. */

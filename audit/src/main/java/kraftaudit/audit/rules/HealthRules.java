@@ -51,7 +51,11 @@ final class HealthRules {
         new Rule("H09", "A node restarts only as part of planned work", NOTE, Set.of(), List.of(),
             (Check.OnCluster) HealthRules::planned),
         new Rule("H10", "Kafka's text logs report no fatal error and no serious trouble", IRREGULAR, Set.of(), List.of(),
-            (Check.OnCluster) LoggedTrouble::check));
+            (Check.OnCluster) LoggedTrouble::check),
+        new Rule("H11", "Every replica is on a registered broker", IRREGULAR, Set.of(), List.of(),
+            (Check.OnCluster) EndRules::replicasOnBrokers),
+        new Rule("H12", "Every node answers the others at the end", IRREGULAR, Set.of(), List.of(),
+            (Check.OnCluster) EndRules::nodesAnswer));
 
     private HealthRules() {
     }

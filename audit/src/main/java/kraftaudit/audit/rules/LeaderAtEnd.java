@@ -2,6 +2,7 @@ package kraftaudit.audit.rules;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Severity;
@@ -12,12 +13,18 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** E13: the quorum has a leader at the end of the capture. */
@@ -39,18 +46,27 @@ final class LeaderAtEnd {
         } else if (quorum.hasNoLeader() && !isShutDown(analysis, nodes) && !quorum.down().isEmpty()) {
             boolean sure = quorum.down().stream().noneMatch(id -> nodes.liveness(id) == Liveness.LOST_TAIL);
             report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, quorum, down(analysis, nodes, sure));
+        } else if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
+            report(verdict, Severity.IRREGULAR, input, quorum, deserted(analysis, nodes));
+        } else if (quorum.hasLongCampaign() && !isShutDown(analysis, nodes)) {
+            report(verdict, Severity.NOTE, input, quorum, Assessment.of(Urgency.UNCERTAIN, LeaderAtEnd.class,
+                "The quorum may have no leader: " + campaign(quorum) + ".").about(quorum.campaigning())
+                .because("Either the other voters are down, or they cannot be reached, or they were copied earlier."));
         }
     }
 
     /** People stop all nodes to copy them, and controllers write no sign of a clean shutdown. */
     private static boolean isShutDown(Analysis analysis, Nodes nodes) {
-        boolean planned = analysis.incidents().stream()
-            .anyMatch(incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && incident.lasts());
         boolean stoppedToCopy = nodes.quorum().down().containsAll(nodes.quorum().voters()) && nodes.brokers().stream()
             .allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY || nodes.liveness(id) == Liveness.UNKNOWN);
-        boolean brokersShutDown = !nodes.brokers().isEmpty()
+        return wasShutDownInOrder(analysis, nodes) || stoppedToCopy || analysis.cluster().options().stopped();
+    }
+
+    private static boolean wasShutDownInOrder(Analysis analysis, Nodes nodes) {
+        boolean planned = analysis.incidents().stream()
+            .anyMatch(incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && incident.lasts());
+        return planned || !nodes.brokers().isEmpty()
             && nodes.brokers().stream().allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY);
-        return planned || stoppedToCopy || brokersShutDown || analysis.cluster().options().stopped();
     }
 
     private static void report(Verdict verdict, Severity severity, ClusterInput input, QuorumAtEnd quorum,
@@ -59,20 +75,58 @@ final class LeaderAtEnd {
             .filter(copy -> quorum.campaigning().contains(copy.id().nodeId().orElse(-1))).findFirst()
             .flatMap(copy -> copy.scan().quorumState().map(file -> Where.file(copy.id().name(), file.file())))
             .orElse(Where.nowhere());
-        verdict.broken(severity, where, "", "", "the quorum has no leader: " + reason(quorum), List.of(assessment));
+        String found = "the quorum " + (assessment.urgency() == Urgency.UNCERTAIN ? "may have" : "has") + " no leader: ";
+        verdict.broken(severity, where, "", "", found + reason(quorum), List.of(assessment));
     }
 
     private static String reason(QuorumAtEnd quorum) {
-        if (quorum.electionsFail()) {
-            return Names.nodes("voter", quorum.campaigning()) + Names.verb(quorum.campaigning().size(), "has", "have")
-                + " reached epoch " + quorum.epoch() + " without electing one, and "
-                + (quorum.lastEpoch() == 0 ? "no record was ever written" : "the last record is of epoch " + quorum.lastEpoch());
+        if (quorum.electionsFail() || quorum.down().isEmpty()) {
+            return campaign(quorum);
         }
         return Names.nodes("voter", quorum.down()) + Names.verb(quorum.down().size(), "is", "are") + " down";
     }
 
+    private static String campaign(QuorumAtEnd quorum) {
+        return Names.nodes("voter", quorum.campaigning()) + Names.verb(quorum.campaigning().size(), "has", "have")
+            + " reached epoch " + quorum.epoch() + " without electing one, and "
+            + (quorum.lastEpoch() == 0 ? "no record was ever written" : "the last record is of epoch " + quorum.lastEpoch());
+    }
+
+    private static Assessment deserted(Analysis analysis, Nodes nodes) {
+        QuorumAtEnd quorum = nodes.quorum();
+        List<Integer> unsure = quorum.silent().stream().filter(id -> !quorum.down().contains(id)).toList();
+        String ids = unsure.stream().map(String::valueOf).collect(Collectors.joining(","));
+        Action next = unsure.isEmpty() ? Action.start(quorum.down()) : Action.of(Action.Type.CHECK, unsure, "See whether Kafka "
+            + "is running. If it is not, repeat the audit with --stopped=" + ids + " to learn whether a start is safe.");
+        return Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The quorum has no leader: " + nodes.name(quorum.silent())
+            + " fell silent at " + TimeWords.second(analysis.last().timestamp()) + ".").about(quorum.silent())
+            .at(analysis.last().timestamp()).because(IncidentWords.sentence("since then, " + campaign(quorum))).needs(next);
+    }
+
+    /** The times without a leader between the short terms are part of this trouble, and are not over. */
+    private static Assessment tooSlow(Analysis analysis, QuorumAtEnd quorum) {
+        long first = quorum.shortTerms().get(0).elected();
+        List<Object> between = analysis.unplanned().stream().filter(incident -> incident.until().timestamp() >= first)
+            .filter(incident -> incident.type() == Incident.Type.NO_QUORUM_LEADER
+                || incident.type() == Incident.Type.ELECTION_STORM)
+            .map(Object.class::cast).toList();
+        return Assessment.of(Urgency.DOWN, LeaderAtEnd.class, "The quorum has no leader: the controllers reach each other, but "
+            + "too slowly.").joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
+            .blaming(new Blame(CauseKind.SLOW_NETWORK, quorum.campaigning()))
+            .because("Since " + TimeWords.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
+                + "their addresses and credentials work. Each lost the lead within seconds.")
+            .because(IncidentWords.sentence(campaign(quorum)))
+            .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look for delays in the network between the controllers, "
+                + "and for slow disks or overloaded machines. If the delay has to stay, raise "
+                + "controller.quorum.fetch.timeout.ms, controller.quorum.election.timeout.ms and "
+                + "controller.quorum.request.timeout.ms, and restart. Do not format a controller."));
+    }
+
     private static Assessment failing(ClusterInput input, Nodes nodes) {
         QuorumAtEnd quorum = nodes.quorum();
+        if (quorum.isTooSlow() && !hasFailingConnections(input)) {
+            return tooSlow(input.analysis(), quorum);
+        }
         List<Object> inSettings = NextStart.of(input.analysis()).of(StartRules.CONNECTIONS).stream()
             .filter(problem -> quorum.campaigning().contains(problem.node()) && problem.effect() != Problem.Effect.AT_RISK)
             .flatMap(problem -> problem.assessment().stream()).map(Assessment::rootCause).toList();
@@ -90,6 +144,13 @@ final class LeaderAtEnd {
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look in server.log for failed connections, "
                 + "authentication or TLS between the controllers, and correct their listeners and credentials. Kafka's tools "
                 + "cannot change anything without a leader. Do not format a controller."));
+    }
+
+    private static boolean hasFailingConnections(ClusterInput input) {
+        return LogTrouble.of(input.textLogs()).stream()
+            .filter(trouble -> trouble.kind() == LogTrouble.Kind.ONGOING || trouble.kind() == LogTrouble.Kind.BLOCKED)
+            .flatMap(trouble -> trouble.events().stream())
+            .anyMatch(event -> event.is("NODE_UNREACHABLE") || event.role() == Role.BLOCKER);
     }
 
     /** The root cause that keeps a voter from starting. After a crash, the danger to the messages stays a diagnosis apart. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Kind;
 
 /** N02 and N03: a node has to find its quorum, and to replay its metadata log. */
@@ -122,9 +124,20 @@ final class QuorumChecks {
                 + " lists " + English.and(configured) + ", but the quorum consists of " + English.and(known)
                 + (settings.isController() ? ", so a leader without the metadata can be elected" : ""), fix));
         }
-        // If the broker is online, the port is forwarded.
-        return ports(analysis, settings).filter(wrong -> !node.changing() || node.phase() != Broker.Phase.ONLINE)
+        return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, node, settings))
             .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
+    }
+
+    /** Whether the addresses have worked: the broker is online, votes arrive, or a process that had them has registered. */
+    private static boolean isForwarded(Analysis analysis, BrokerCopy node, ServerSettings settings) {
+        if (node.changing() && node.phase() == Broker.Phase.ONLINE || QuorumSigns.atEnd(analysis).isTooSlow()) {
+            return true;
+        }
+        Set<String> registered = analysis.end().stream().flatMap(end -> end.entities(Kind.CONTROLLER))
+            .map(controller -> controller.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
+        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .filter(process -> process.incarnations().stream().anyMatch(registered::contains))
+            .anyMatch(process -> process.settings().map(QuorumChecks::controllers).equals(Optional.of(controllers(settings))));
     }
 
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */

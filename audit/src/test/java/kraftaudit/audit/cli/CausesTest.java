@@ -34,7 +34,7 @@ class CausesTest {
         return input(unpacked, name);
     }
 
-    private static JsonNode audit(String... paths) throws Exception {
+    static JsonNode audit(String... paths) throws Exception {
         return Ran.run(Stream.concat(Stream.of("audit", "--format", "json"), Stream.of(paths)).toArray(String[]::new)).json();
     }
 
@@ -43,11 +43,11 @@ class CausesTest {
         return diagnosis.get("urgency").asText() + " " + diagnosis.get("causeKind").asText() + " " + diagnosis.get("causeNodes");
     }
 
-    private static List<String> typedDiagnoses(JsonNode audit) {
+    static List<String> typedDiagnoses(JsonNode audit) {
         return audit.get("diagnoses").valueStream().map(CausesTest::typed).toList();
     }
 
-    private static String first(JsonNode audit, String field) {
+    static String first(JsonNode audit, String field) {
         return audit.get("diagnoses").get(0).get(field).asText();
     }
 

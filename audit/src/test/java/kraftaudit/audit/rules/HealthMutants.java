@@ -54,7 +54,10 @@ final class HealthMutants {
         new Mutant("H07", "half a minute between two leaders", nextLeaderAfter(3), nextLeaderAfter(30)),
         new Mutant("H08", "a voter ends two minutes early", voterBehindBy(3), voterBehindBy(120)),
         mutant("H09", "fenced while it led nothing", "shutdown 13 epoch 8; fence 13 epoch 8", "fence 13 epoch 8"),
-        new Mutant("H10", "the disk is full", logging(STARTED), logging(STARTED + DISK_FULL)));
+        new Mutant("H10", "the disk is full", logging(STARTED), logging(STARTED + DISK_FULL)),
+        mutant("H11", "a broker is removed with its replica", "shutdown 13 epoch 8; unregister 13 epoch 8",
+            "shutdown 11 epoch 6 + " + HANDS_OVER + "unregister 11 epoch 6"),
+        new Mutant("H12", "a controller stops answering", calling("21:25:23"), calling("21:25:50")));
 
     private HealthMutants() {
     }
@@ -66,6 +69,18 @@ final class HealthMutants {
     private static WrittenCapture logging(String lines) {
         return WrittenCapture.of(WrittenCapture.node(WrittenLog.of(RUNNING), 1, 1)
             .file("server.log", lines.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Node 1 fails to reach node 2 once, whose text log ends at 21:25:24. */
+    private static WrittenCapture calling(String time) {
+        String clock = "[2026-12-25 21:25:24,000] INFO Kafka startTimeMs: 1798233924000 (AppInfoParser)\n";
+        String call = "[2026-12-25 " + time + ",000] WARN [RaftManager id=1] Connection to node 2 (localhost/127.0.0.1:9093) "
+            + "could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)\n";
+        String second = STARTED.replace("d=1", "d=2") + clock;
+        WrittenLog log = WrittenLog.of(RUNNING);
+        return WrittenCapture.of(
+            WrittenCapture.node(log, 1, 1).file("server.log", (STARTED + clock + call).getBytes(StandardCharsets.UTF_8)),
+            WrittenCapture.node(log, 2, 1).file("server.log", second.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String change(UnaryOperator<PartitionChangeRecord> fields) {

@@ -1,7 +1,11 @@
 package kraftaudit.replay.nodes;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.replay.crash.Liveness;
@@ -16,11 +20,23 @@ import kraftaudit.replay.crash.Liveness;
  *                    acknowledged
  * @param epoch       the highest epoch in a quorum-state of those
  * @param lastEpoch   the epoch of the last record; 0 if there is none
+ * @param silent      voters whose logs end just when another began a long campaign, and that never heard of it
+ * @param shortTerms  the leaders that were elected last, one after the other, and each lost the lead at once
  */
 public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer> campaigning, List<Integer> forgetful, int epoch,
-                          int lastEpoch) {
-    /** The quorum-state of one copy. */
-    public record Ballot(int node, int epoch, boolean hasLeader) {
+                          int lastEpoch, List<Integer> silent, List<Term> shortTerms) {
+    /** Most elections succeed within three attempts, and the last voter of an orderly shutdown makes a few more. */
+    private static final int LONG_CAMPAIGN = 10;
+    private static final long SHORT_TERM_MS = 10_000;
+    /** Terms that are further apart are not one struggle. */
+    private static final long NEXT_TERM_MS = 5 * 60_000;
+
+    /**
+     * The quorum-state of one copy.
+     *
+     * @param lastRecord the time at which its metadata log ends
+     */
+    public record Ballot(int node, int epoch, boolean hasLeader, long lastRecord) {
     }
 
     /**
@@ -42,17 +58,44 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
 
     /** A quorum that a recovery has just set up. */
     public static QuorumAtEnd recovered(List<Integer> voters) {
-        return new QuorumAtEnd(voters, List.of(), List.of(), List.of(), 0, 0);
+        return new QuorumAtEnd(voters, List.of(), List.of(), List.of(), 0, 0, List.of(), List.of());
     }
 
-    /** @param ballots those of observers too */
-    public static QuorumAtEnd of(List<Voter> voters, List<Ballot> ballots, int lastEpoch) {
+    /**
+     * @param ballots those of observers too
+     * @param terms   those of all branches
+     */
+    public static QuorumAtEnd of(List<Voter> voters, List<Ballot> ballots, List<Term> terms, int lastEpoch) {
         List<Integer> ids = ids(voters, voter -> true);
         int ledEpoch = ballots.stream().filter(Ballot::hasLeader).mapToInt(Ballot::epoch).max().orElse(0);
         List<Ballot> open = ballots.stream()
             .filter(ballot -> ids.contains(ballot.node()) && ballot.epoch() > Math.max(lastEpoch, ledEpoch)).toList();
+        List<Ballot> lonely = open.stream().filter(ballot -> ballot.epoch() - (long) lastEpoch >= LONG_CAMPAIGN).toList();
+        // If an idle leader writes nothing, the others may as well be running without the candidate.
+        boolean paced = terms.stream().anyMatch(Term::paced);
+        List<Integer> silent = ids(voters, voter -> paced && voter.liveness() != Liveness.RUNNING && ballots.stream()
+            .anyMatch(ballot -> ballot.node() == voter.id() && ballot.epoch() <= lastEpoch && endsWithAny(ballot, lonely)));
         return new QuorumAtEnd(ids, ids(voters, Voter::isDown), open.stream().map(Ballot::node).distinct().sorted().toList(),
-            ids(voters, Voter::isForgetful), open.stream().mapToInt(Ballot::epoch).max().orElse(lastEpoch), lastEpoch);
+            ids(voters, Voter::isForgetful), open.stream().mapToInt(Ballot::epoch).max().orElse(lastEpoch), lastEpoch, silent,
+            shortTerms(terms));
+    }
+
+    private static boolean endsWithAny(Ballot ballot, List<Ballot> others) {
+        return others.stream().anyMatch(other -> Math.abs(ballot.lastRecord() - other.lastRecord()) <= NodeStates.SAME_MOMENT_MS);
+    }
+
+    private static List<Term> shortTerms(List<Term> terms) {
+        SortedMap<Integer, Term> latestFirst = new TreeMap<>(Comparator.reverseOrder());
+        terms.forEach(term -> latestFirst.merge(term.epoch(), term, (one, other) -> one.last() >= other.last() ? one : other));
+        List<Term> found = new ArrayList<>();
+        for (Term term : latestFirst.values()) {
+            boolean follows = found.isEmpty() || found.get(0).elected() - term.last() <= NEXT_TERM_MS;
+            if (!follows || !term.paced() || term.last() - term.elected() > SHORT_TERM_MS) {
+                break;
+            }
+            found.add(0, term);
+        }
+        return List.copyOf(found);
     }
 
     private static List<Integer> ids(List<Voter> voters, Predicate<Voter> wanted) {
@@ -71,5 +114,20 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
     /** Whether a majority of the voters fails to elect a leader, although nothing shows that they are down. */
     public boolean electionsFail() {
         return epoch > lastEpoch + 1 && campaigning.stream().filter(id -> !down.contains(id)).count() > voters.size() / 2;
+    }
+
+    /** Whether a voter has campaigned for long. */
+    public boolean hasLongCampaign() {
+        return epoch - (long) lastEpoch >= LONG_CAMPAIGN;
+    }
+
+    /** Whether a voter has campaigned for long, and too few of the others were there to elect it or anyone else. */
+    public boolean isDeserted() {
+        return !silent.isEmpty() && !worksWithout(Stream.of(silent, down, campaigning).flatMap(List::stream).toList());
+    }
+
+    /** Whether elections fail although votes do arrive, as those that were won in between show. */
+    public boolean isTooSlow() {
+        return electionsFail() && shortTerms.size() > 1;
     }
 }

@@ -1,0 +1,79 @@
+package kraftaudit.audit.answers;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.EndState;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Kind;
+
+/** What a cluster is at the end of its log. A screen without trouble says this, and what it could not decide. */
+final class ClusterFacts {
+    private ClusterFacts() {
+    }
+
+    static List<Answer> of(Analysis analysis) {
+        if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
+            return List.of();
+        }
+        return Stream.of(leader(analysis), size(analysis), open(analysis)).<Answer>flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<NodeAnswer> leader(Analysis analysis) {
+        List<Term> terms = Histories.of(analysis).terms();
+        if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
+            return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
+                .map(leader -> new NodeAnswer("Last leader", "node " + leader.id(), "elected before these records begin"));
+        }
+        Term last = terms.get(terms.size() - 1);
+        boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
+        String reason = terms.size() == 1 && fromStart ? "it has led all along, since " + TimeWords.second(last.elected())
+            : "since " + TimeWords.second(last.elected()) + "; these records have " + Names.count(terms.size(), "election");
+        return Optional.of(new NodeAnswer("Last leader", "node " + last.leader(), reason));
+    }
+
+    private static Optional<NodeAnswer> size(Analysis analysis) {
+        ClusterState end = analysis.end().orElseThrow();
+        String size = (end.isPartial() ? "at least " : "") + Names.count(end.count(Kind.BROKER), "broker") + ", "
+            + Names.count(end.count(Kind.TOPIC), "topic") + ", " + Names.count(end.count(Kind.PARTITION), "partition");
+        return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
+            String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
+            return new NodeAnswer("Size", size, "`kraft-audit changes` lists what happened in "
+                + (from.offset() == 0 ? "the " + age + " since its first start" : "the last " + age));
+        });
+    }
+
+    private static Optional<NodeAnswer> open(Analysis analysis) {
+        EndState end = EndState.of(analysis);
+        QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
+        Map<String, String> open = new LinkedHashMap<>();
+        if (quorum.voters().isEmpty()) {
+            open.put("the quorum still has a leader", "the voters are unknown");
+        } else if (quorum.hasNoLeader()) {
+            open.put("the quorum elects a leader again", "too few voters were left when the copies were taken");
+        }
+        if (end.orphans().isEmpty()) {
+            open.put("every replica is on a registered broker", "the copies do not show all brokers");
+        }
+        if (end.outOfSync() > 0) {
+            open.put("all replicas catch up", Names.count(end.outOfSync(), "partition")
+                + Names.verb(end.outOfSync(), "has", "have") + " one out of sync");
+        }
+        if (!end.unchecked().isEmpty()) {
+            open.put("the stored broker settings are in force", "no text log shows the last start of "
+                + Names.nodes("broker", end.unchecked()));
+        }
+        return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Not shown",
+            "whether " + English.and(List.copyOf(open.keySet())), String.join("; ", open.values())));
+    }
+}

@@ -1,0 +1,70 @@
+package kraftaudit.audit.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.upgrades.Migration;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.PartitionState;
+
+/**
+ * What the metadata says about the replicas and the stored settings at the end. An all-clear needs all of it to be sound.
+ *
+ * @param orphans   the partitions with a replica on each broker that is not registered; empty if not all brokers are known
+ * @param outOfSync how many partitions have a replica outside the ISR
+ * @param unchecked the brokers that have stored settings, and no text log to show that their last start accepted them
+ */
+public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int outOfSync, List<Integer> unchecked) {
+    /** Worked out once for each analysis. */
+    public static EndState of(Analysis analysis) {
+        return analysis.derived(EndState.class, EndState::examine);
+    }
+
+    private static EndState examine(Analysis analysis) {
+        if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
+            return new EndState(Optional.empty(), 0, List.of());
+        }
+        ClusterState end = analysis.end().get();
+        Set<Integer> brokers = end.entities(Kind.BROKER).map(Entity::nodeId).collect(Collectors.toSet());
+        SortedMap<Integer, List<String>> orphans = new TreeMap<>();
+        int outOfSync = 0;
+        for (Entity topic : end.entities(Kind.TOPIC).toList()) {
+            for (Entity partition : end.partitions(topic)) {
+                PartitionState state = end.certain(partition);
+                if (state.replicaCount() > 0) {
+                    state.replicas().stream().filter(id -> !brokers.contains(id))
+                        .forEach(id -> orphans.computeIfAbsent(id, key -> new ArrayList<>()).add(partition.name()));
+                    outOfSync += state.isrCount() >= 0 && state.isrCount() < state.replicaCount() ? 1 : 0;
+                }
+            }
+        }
+        // Brokers that still run with ZooKeeper need not be registered, and a recovery lets them register again.
+        boolean knowsBrokers = !end.isPartial() && analysis.recovery().isEmpty()
+            && analysis.migration().filter(Migration::isBeforeImport).isEmpty();
+        List<Integer> unchecked = brokers.stream().filter(id -> hasStoredSettings(end, id) && !showsLastStart(analysis, id))
+            .sorted().toList();
+        return new EndState(Optional.of(orphans).filter(any -> knowsBrokers), outOfSync, unchecked);
+    }
+
+    /** Kafka itself stores min.insync.replicas for the cluster, and no broker can refuse it. */
+    private static boolean hasStoredSettings(ClusterState end, int broker) {
+        return Stream.of("broker", "broker " + broker).flatMap(resource -> end.config(resource).stream())
+            .anyMatch(config -> IntStream.range(0, config.size())
+                .anyMatch(i -> config.value(i).isGiven() && !config.attribute(i).equals("min.insync.replicas")));
+    }
+
+    private static boolean showsLastStart(Analysis analysis, int broker) {
+        return analysis.textLogs().ofNode(broker).stream().flatMap(log -> log.current().stream())
+            .anyMatch(KafkaProcess::startSeen);
+    }
+}

@@ -1,0 +1,78 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CausesTest.assertHas;
+import static kraftaudit.audit.cli.CausesTest.audit;
+import static kraftaudit.audit.cli.CausesTest.first;
+import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An all-clear needs a sound end state. The inputs are those of {@link CausesTest}. */
+class EndStateTest {
+    @TempDir
+    private static Path unpacked;
+
+    private static String input(String name) throws IOException {
+        return CausesTest.input(unpacked, name);
+    }
+
+    @Test
+    void aCandidateThatIsAloneHasNoLeader() throws Exception {
+        String nodes = input("candidate-alone-of-three");
+        for (JsonNode audit : List.of(audit(nodes), audit("--stopped", nodes))) {
+            assertEquals(List.of("DOWN NOT_SHOWN [1,3]"), typedDiagnoses(audit));
+            assertHas(first(audit, "summary"), "The quorum has no leader");
+        }
+    }
+
+    @Test
+    void oneCandidateAloneShowsNothingAboutTheOthers() throws Exception {
+        JsonNode audit = audit(input("candidate-alone-of-three") + "/node2");
+        assertHas(audit.get("diagnoses").toString(), "The quorum may have no leader");
+        assertFalse(typedDiagnoses(audit).stream().anyMatch(typed -> typed.startsWith("DOWN")), audit::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slow-network-elections", "voters-behind-port-mapping"})
+    void votersThatWinElectionsCanConnect(String name) throws Exception {
+        JsonNode audit = audit(input(name));
+        assertEquals(List.of("DOWN SLOW_NETWORK [1,2,3]"), typedDiagnoses(audit));
+        assertHas(audit.get("plan").toString(), "controller.quorum.fetch.timeout.ms");
+        assertEquals(1, audit.get("plan").size());
+    }
+
+    @Test
+    void aRemovedBrokerKeepsItsReplicas() throws Exception {
+        JsonNode audit = audit(input("replicas-on-removed-broker"));
+        assertEquals(List.of("AT_RISK ADMIN_ACTION [4]"), typedDiagnoses(audit));
+        assertEquals("[\"late-0\",\"late-1\",\"late-2\"]", audit.get("diagnoses").get(0).get("partitions").toString());
+        assertHas(first(audit, "cause"), "unregistered at");
+    }
+
+    @Test
+    void aNodeThatNobodyReachesIsNamedWithItsOlderDisk() throws Exception {
+        assertHas(typedDiagnoses(audit(input("dead-after-restore"))).toString(), "DOWN DISK_RESTORED [1]");
+    }
+
+    @Test
+    void aCleanScreenSaysWhatTheClusterIs() throws Exception {
+        assertHas(Ran.run("audit", input("controller-seems-to-change")).flat(), "No problem found",
+            "node 3 (it has led all along", "3 brokers, 2 topics", "kraft-audit changes");
+    }
+
+    @Test
+    void withoutTextLogsTheScreenSaysThatStoredSettingsAreNotChecked() throws Exception {
+        String nodes = input("dynamic-setting-refused");
+        assertHas(Ran.run("audit", nodes + "/node1/data", nodes + "/node2/data").flat(),
+            "whether the stored broker settings are in force");
+    }
+}
