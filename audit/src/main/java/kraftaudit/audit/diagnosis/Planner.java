@@ -1,6 +1,7 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
@@ -76,7 +78,28 @@ final class Planner {
             plan.add(Action.of(Type.WRITE_SCRIPT, scripted, ""));
         }
         plan.sort(Comparator.comparing(Action::type));
+        restartForSettings(plan).ifPresent(restart -> plan.add(placeOf(restart, plan), restart));
         return plan;
+    }
+
+    /** A changed setting only applies from the next start on. */
+    private Optional<Action> restartForSettings(List<Action> plan) {
+        Set<Integer> started = plan.stream().filter(action -> action.type().precondition() == Action.Precondition.MAY_START)
+            .flatMap(action -> action.nodes().stream()).collect(Collectors.toSet());
+        List<Integer> waiting = nodesOf(Type.CHANGE_SETTING).filter(node -> !started.contains(node) && !held.contains(node))
+            .filter(node -> !nodes.liveness(node).mayBeDown()).toList();
+        return waiting.isEmpty() || has(Type.RECOVER_QUORUM) || has(Type.PLACE_RECOVERED_LOG) ? Optional.empty()
+            : Optional.of(Action.of(Type.RESTART, waiting, "Restart Kafka, so that the changed settings apply."
+                + (Set.copyOf(waiting).size() > 1 ? " Restart one node at a time." : "")));
+    }
+
+    /** Brokers need the quorum, so a voter restarts before they start, unless other voters start with them. */
+    private int placeOf(Action restart, List<Action> sorted) {
+        List<Integer> voters = nodes.quorum().voters();
+        boolean startsVoters = sorted.stream().filter(action -> action.type() == Type.START)
+            .anyMatch(action -> !Collections.disjoint(action.nodes(), voters));
+        Type before = startsVoters || Collections.disjoint(restart.nodes(), voters) ? Type.RESTART : Type.START;
+        return (int) sorted.stream().filter(action -> action.type().compareTo(before) < 0).count();
     }
 
     /**

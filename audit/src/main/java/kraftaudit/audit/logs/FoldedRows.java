@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.English;
+import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogEvent;
@@ -102,8 +103,10 @@ final class FoldedRows {
 
     private static LogRow joined(List<LogRow> rows, String more) {
         LogRow first = rows.get(0);
+        LogEvent longest = LogTrouble.longest(rows.stream().map(row -> row.event().orElseThrow()).toList());
+        LogRow shown = rows.stream().filter(row -> row.event().orElseThrow() == longest).findFirst().orElseThrow();
         LogTime last = rows.stream().map(LogRow::last).max(Comparator.naturalOrder()).orElseThrow();
         return new LogRow(first.first(), last, rows.stream().mapToLong(LogRow::count).sum(), first.level(), first.kind(),
-            first.summary() + more, first.line(), first.process(), first.event(), false);
+            shown.summary() + more, shown.line(), first.process(), shown.event(), false);
     }
 }

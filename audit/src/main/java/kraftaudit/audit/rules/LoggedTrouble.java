@@ -24,6 +24,7 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
@@ -38,7 +39,7 @@ import kraftaudit.replay.nodes.CauseKind;
 final class LoggedTrouble {
     /** Errors that a process survives, but does not get over by itself. */
     private static final List<String> LASTING = List.of("OUT_OF_MEMORY", "FAULT", "THREAD_DIED", "REPLICATION_FAILED",
-        "UNCLEANABLE", "FUTURE_TIMESTAMP", "NATIVE_LIBRARY");
+        "UNCLEANABLE", "FUTURE_TIMESTAMP", "NATIVE_LIBRARY", "DYNAMIC_SETTING_REFUSED");
     /** Rules that the catalogue names, and that find the very damage about which Kafka complains. */
     private static final Set<String> FILE_RULES = Set.of("I02", "R05");
     private static final String UNCONFIRMED = "The metadata log shows no crash and no unclean election that would explain it. "
@@ -83,7 +84,7 @@ final class LoggedTrouble {
     static Set<Integer> explainedNodes(ClusterInput input) {
         return LogTrouble.of(input.textLogs()).stream()
             .filter(trouble -> trouble.kind() == Kind.DOWN || trouble.kind() == Kind.BLOCKED)
-            .filter(trouble -> !LogTrouble.ranAfter(input.cluster(), trouble.node()))
+            .filter(trouble -> !trouble.isCampaign() && !LogTrouble.isOutdated(input.cluster(), trouble.node()))
             .flatMap(trouble -> trouble.node().nodeId().stream().boxed()).collect(Collectors.toSet());
     }
 
@@ -98,7 +99,12 @@ final class LoggedTrouble {
     }
 
     private void report(LogTrouble trouble, Verdict verdict) {
-        boolean outdated = LogTrouble.ranAfter(input.cluster(), trouble.node());
+        boolean outdated = LogTrouble.isOutdated(input.cluster(), trouble.node());
+        if (trouble.isCampaign() && (nodes.quorum().hasLongCampaign() || nodes.quorum().electionsFail())) {
+            // The quorum-state files show the same, and E13 knows more about it.
+            broken(verdict, Severity.NOTE, trouble, List.of());
+            return;
+        }
         Optional<Urgency> urgency = urgency(trouble, outdated);
         List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)) {
@@ -122,10 +128,12 @@ final class LoggedTrouble {
             case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
             case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || LogWords.isRestarted(trouble) ? Urgency.OVER : Urgency.UNCERTAIN);
-            case SURVIVED -> lasts(trouble) ? Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.AT_RISK)
+            case SURVIVED -> lasts(trouble) ? Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN
+                    : Urgency.AT_RISK)
                 : Optional.of(Urgency.OVER).filter(over -> !sameEvent.rootCauses(trouble, over).isEmpty());
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
+            case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN);
             case TRUNCATED, VANISHED -> Optional.empty();
         };
     }
@@ -141,6 +149,17 @@ final class LoggedTrouble {
     private static boolean lasts(LogTrouble trouble) {
         return trouble.node().current().filter(process -> process.ending().isEmpty()).filter(process -> trouble.events().stream()
             .anyMatch(event -> LASTING.stream().anyMatch(event::is) && event.last().compareTo(process.first()) >= 0)).isPresent();
+    }
+
+    /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
+    private boolean isChangedSince(LogTrouble trouble) {
+        LogEvent last = trouble.events().get(trouble.events().size() - 1);
+        if (!last.is("DYNAMIC_SETTING_REFUSED") || last.last().utc().isEmpty()) {
+            return false;
+        }
+        return input.analysis().journal().changes().stream()
+            .filter(change -> change.entity().resource().filter(resource -> !resource.isTopic()).isPresent())
+            .anyMatch(change -> change.at().timestamp() > last.last().millis());
     }
 
     /** @param shared the root causes under which other rules report the same event */
@@ -162,22 +181,32 @@ final class LoggedTrouble {
         boolean leads = roots.stream().map(heads::get).allMatch(sort::equals) && retention.isEmpty()
             && (shared.isEmpty() || trouble.kind() != Kind.SURVIVED) && !sameEvent.isExplainedByFiles(trouble);
         Assessment assessment = stated(trouble, urgency, new Assessment.Joined(roots)).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
-        assessment = assessment.blaming(new Blame(CauseKind.of(cause(trouble)), assessment.nodes()));
+        if (!sameEvent.isExplainedByFiles(trouble)) {
+            assessment = assessment.blaming(new Blame(CauseKind.of(cause(trouble)), assessment.nodes()));
+        }
+        if (trouble.kind() == Kind.TAILS_CUT) {
+            return assessment.affecting(trouble.events().stream().flatMap(event -> event.field(Field.PARTITION).stream())
+                .distinct().toList()).because(cause(trouble).known().orElseThrow().advice());
+        }
         if (outdated) {
-            assessment = assessment.because("The node has run since this text log ends. Add its newer logs.");
+            boolean known = nodes.all().containsAll(assessment.nodes());
+            assessment = assessment.because(known ? "The node has run since this text log ends. Add its newer logs."
+                : "The cluster has no such node, and this text log ends before the metadata log begins.");
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
             assessment = assessment.because("Other files show the node running, so it may have been started again.");
         } else if (sameEvent.isNotInFiles(trouble)) {
             assessment = assessment.because("The copy of the node's files does not show this cause. If you have removed it since "
                 + "that start, the node only has to be started.");
         }
-        if (!urgency.isPressing() || sameEvent.hasRepair(trouble)) {
+        if (!urgency.isPressing()) {
             return assessment;
         }
-        String advice = cause(trouble).known().map(KnownMessage::advice).filter(text -> !text.isEmpty())
-            .orElse("Read the entry that the diagnosis names, with its stack trace and the lines before it.");
-        assessment = assessment.needs(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP,
-            assessment.nodes(), advice));
+        if (!sameEvent.hasRepair(trouble)) {
+            String advice = cause(trouble).known().map(KnownMessage::advice).filter(text -> !text.isEmpty())
+                .orElse("Read the entry that the diagnosis names, with its stack trace and the lines before it.");
+            assessment = assessment.needs(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP,
+                assessment.nodes(), advice));
+        }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;
     }

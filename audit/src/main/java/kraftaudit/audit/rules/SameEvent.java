@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
@@ -65,6 +67,8 @@ final class SameEvent {
             roots.addAll(lasting(node, ABSENCES));
         } else if (trouble.kind() == LogTrouble.Kind.ONGOING && LogTrouble.isAboutPeers(trouble.events().get(0))) {
             roots.addAll(lasting(node, Set.of(Episode.Type.OUT_OF_SYNC)));
+        } else {
+            problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
         }
         return roots.stream().distinct().toList();
     }
@@ -106,29 +110,47 @@ final class SameEvent {
             && (incident.lasts() || last <= incident.until().timestamp() + Absences.SLACK_MS);
     }
 
-    /** Whether the log only says that the node gave up or is waiting, and its files show why. */
+    /** Whether the log only says that the node gave up, is waiting or cannot log in, and the files show why. */
     boolean isExplainedByFiles(LogTrouble trouble) {
-        return isVague(trouble) && !problems(trouble).isEmpty();
+        return problems(trouble).stream().anyMatch(problem -> isVague(trouble) || isAboutCredentials(problem));
+    }
+
+    private static boolean isAboutCredentials(Assessment problem) {
+        return problem.blame().filter(blame -> blame.kind() == CauseKind.CREDENTIAL).isPresent();
     }
 
     private static boolean isVague(LogTrouble trouble) {
         return trouble.cause().map(LogEvent::kind).filter(VAGUE::contains).isPresent();
     }
 
-    /** What the rule that the catalogue names has found on the node; for a vague error, whatever keeps the node from working. */
+    /**
+     * What the rule that the catalogue names has found on the node. For a vague error, whatever keeps the node from working, or
+     * else the quorum.
+     */
     private List<Assessment> problems(LogTrouble trouble) {
+        List<Integer> node = trouble.node().nodeId().stream().boxed().toList();
+        NextStart start = NextStart.of(analysis);
+        if (trouble.kind() == LogTrouble.Kind.ONGOING && trouble.events().get(0).is("CLIENT_LOGIN_FAILED")) {
+            return on(node, start.of(StartRules.CONNECTIONS).stream()).stream().filter(SameEvent::isAboutCredentials).toList();
+        }
         if (trouble.kind() != LogTrouble.Kind.DOWN && trouble.kind() != LogTrouble.Kind.BLOCKED) {
             return List.of();
         }
-        int node = trouble.node().nodeId().orElse(-1);
-        NextStart start = NextStart.of(analysis);
-        Stream<Problem> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule).stream()
-            .flatMap(rule -> ON_SETTINGS.contains(rule) ? ON_SETTINGS.stream() : Stream.of(rule))
-            .flatMap(rule -> start.of(rule).stream());
-        Stream<Problem> obstacles = StartRules.ROWS.stream().flatMap(rule -> start.of(rule.id()).stream())
-            .filter(problem -> problem.effect() == Problem.Effect.REFUSES || problem.effect() == Problem.Effect.BROKEN);
-        return (isVague(trouble) ? obstacles : named).flatMap(problem -> problem.assessment().stream())
-            .filter(problem -> problem.nodes().contains(node)).toList();
+        if (!isVague(trouble)) {
+            return on(node, trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule).stream()
+                .flatMap(rule -> ON_SETTINGS.contains(rule) ? ON_SETTINGS.stream() : Stream.of(rule))
+                .flatMap(rule -> start.of(rule).stream()));
+        }
+        List<Problem> obstacles = StartRules.ROWS.stream().flatMap(rule -> start.of(rule.id()).stream())
+            .filter(problem -> problem.effect() == Problem.Effect.REFUSES || problem.effect() == Problem.Effect.BROKEN).toList();
+        List<Assessment> own = on(node, obstacles.stream());
+        List<Integer> hindered = obstacles.stream().map(Problem::node).filter(nodes.quorum().voters()::contains).toList();
+        return own.isEmpty() && !nodes.quorum().worksWithout(hindered) ? on(hindered, obstacles.stream()) : own;
+    }
+
+    private static List<Assessment> on(List<Integer> ids, Stream<Problem> problems) {
+        return problems.flatMap(problem -> problem.assessment().stream())
+            .filter(problem -> !Collections.disjoint(problem.nodes(), ids)).toList();
     }
 
     private Optional<Object> ofQuorum(int node) {

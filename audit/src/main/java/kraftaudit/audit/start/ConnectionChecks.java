@@ -14,13 +14,17 @@ import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 
@@ -54,6 +58,7 @@ final class ConnectionChecks {
             if (node.acceptance().refusals().isEmpty()) {
                 checks.toControllers(node);
                 checks.toBrokers(node);
+                checks.forClients(node);
                 checks.authorizer(node);
             }
         }
@@ -176,13 +181,45 @@ final class ConnectionChecks {
                 return;
             }
         }
-        mechanism.filter(used -> used.startsWith("SCRAM") && hasNoUser(used)
-            && node.given().values().keySet().stream().noneMatch(key -> key.endsWith("callback.handler.class")))
-            .ifPresent(used -> found.add(Problem.ofNodes(RULE, Effect.BROKEN, List.of(node.id()), "brokers cannot log in to each "
-                + "other, because they use " + used + " and no user has credentials for it", Action.of(Type.FOLLOW_UP,
-                    "Create the brokers' user with kafka-configs.sh --alter --add-config " + used + "=[password=...], through a "
-                    + "listener that does not need it; add one for that time if there is none. For a new cluster, format the "
-                    + "controllers with --add-scram."))));
+        mechanism.filter(used -> admitsNobody(node, used)).ifPresent(used -> found.add(withoutUsers(node, Effect.BROKEN,
+            List.of(used), "brokers cannot log in to each other, because they use " + used + " and no user has credentials "
+                + "for it", "the brokers' user")));
+    }
+
+    /** Delegation tokens log in with SCRAM too, and need no user. */
+    private void forClients(NodeSettings node) {
+        if (!node.given().isBroker() || analysis.end().filter(end -> end.count(Kind.TOKEN) > 0).isPresent()) {
+            return;
+        }
+        for (String listener : node.advertisedNames().orElse(List.of())) {
+            List<String> enabled = node.mechanisms(listener).filter(any -> usesSasl(node.protocol(listener))).orElse(List.of());
+            boolean ofBrokers = node.brokerListener().equals(Optional.of(listener));
+            if (!ofBrokers && !enabled.isEmpty() && enabled.stream().allMatch(mechanism -> admitsNobody(node, mechanism))) {
+                found.add(withoutUsers(node, Effect.AT_RISK, enabled, "nobody can log in on the listener " + listener
+                    + ", because it only accepts " + English.and(enabled) + " and no user has such credentials", "a user"));
+            }
+        }
+    }
+
+    private boolean admitsNobody(NodeSettings node, String mechanism) {
+        return mechanism.startsWith("SCRAM") && hasNoUser(mechanism)
+            && node.given().values().keySet().stream().noneMatch(key -> key.endsWith("callback.handler.class"));
+    }
+
+    /** Cites the record that removed the last credential, if the log has one. */
+    private Problem withoutUsers(NodeSettings node, Effect effect, List<String> mechanisms, String what, String whom) {
+        Optional<Change> removal = analysis.journal().changes().stream().filter(change -> change.entity().kind() == Kind.USER)
+            .filter(change -> !change.at().checkpoint() && mechanisms.stream().anyMatch(change::has))
+            .reduce((earlier, later) -> later);
+        String removed = removal.map(change -> "; the credential of " + change.entity().name() + " was removed at "
+            + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")").orElse("");
+        String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
+            + "=[password=...], through a listener that does not need it; add one for that time if there is none."
+            + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
+        List<String> later = removal.isEmpty() ? List.of() : List.of("Connections that were open work until they are closed.");
+        return Problem.ofNodes(RULE, effect, List.of(node.id()), what + removed, Action.of(Type.FOLLOW_UP, create))
+            .assessed(one -> one.blaming(new Blame(CauseKind.CREDENTIAL, List.of())).because(later)
+                .at(removal.map(change -> change.at().timestamp()).orElse(-1L)));
     }
 
     private Optional<ClusterState> wholeState() {

@@ -41,7 +41,7 @@ final class DirectoryFailure {
     static boolean endedWith(Analysis analysis, BrokerCopy node, String message) {
         boolean knownDown = analysis.replicas().liveness(node.id()).isKnownDown();
         return analysis.textLogs().ofNode(node.id()).stream()
-            .filter(log -> !LogTrouble.ranAfter(analysis.cluster(), log)).flatMap(log -> LogTrouble.of(log).stream())
+            .filter(log -> !LogTrouble.isOutdated(analysis.cluster(), log)).flatMap(log -> LogTrouble.of(log).stream())
             .filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN && (knownDown || !trouble.mayBeForged()))
             .anyMatch(trouble -> trouble.cause().filter(cause -> cause.is(message)).isPresent());
     }

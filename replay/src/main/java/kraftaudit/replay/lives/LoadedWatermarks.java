@@ -14,7 +14,7 @@ final class LoadedWatermarks {
     private static final String LOADED = "Log loaded for partition ";
     private static final String TRUNCATING = "Truncating to offset ";
     private static final Pattern WATERMARK = Pattern.compile("(\\S{1,260}) with initial high watermark ([0-9]{1,18})\\s*");
-    private static final Pattern TRUNCATION = Pattern.compile("\\[(?:Unified)?Log partition=(\\S{1,260}), dir=.*\\] " + TRUNCATING
+    static final Pattern TRUNCATION = Pattern.compile("\\[(?:Unified)?Log partition=(\\S{1,260}), dir=.*\\] " + TRUNCATING
         + "([0-9]{1,18})\\s*");
     private static final int MOST_PARTITIONS = 200_000;
 

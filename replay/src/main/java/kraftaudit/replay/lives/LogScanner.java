@@ -133,9 +133,12 @@ public final class LogScanner {
             message = null;
         }
         if (message == null && !warning) {
-            message = finder.watermarks.warning(text, from).map(same -> catalogue.message(same, 0, true)).orElse(null);
+            Optional<String> cut = finder.tails.cut(text, from);
+            message = finder.watermarks.warning(text, from).or(() -> cut).map(same -> catalogue.message(same, 0, true))
+                .orElse(null);
         }
         Run run = runOf(Context.node(text, contextEnd), message);
+        message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);
         }
@@ -167,6 +170,17 @@ public final class LogScanner {
         }
         Matcher times = SEGMENT_TIMES.matcher(text);
         return times.find() && Long.parseLong(times.group(2)) - Long.parseLong(times.group(1)) < HARMLESS_LEAD;
+    }
+
+    /** Elections without a leader in between all get the epoch of the first, so that they are counted as one event. */
+    private static Match inCampaign(Run run, Match message) {
+        if (message.known().id().equals(Life.FOUND_LEADER)) {
+            run.campaign = null;
+        } else if (message.known().id().equals(Life.ELECTION)) {
+            run.campaign = run.campaign == null ? message : run.campaign;
+            return run.campaign;
+        }
+        return message;
     }
 
     private Run runOf(int ofContext, Match message) {

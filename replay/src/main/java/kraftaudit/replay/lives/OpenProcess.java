@@ -64,6 +64,14 @@ final class OpenProcess {
         return has(Life.START) || has(Life.CONTROLLER_STARTS) || has(Life.BROKER_STARTS);
     }
 
+    /** Gives up a halt that was logged during its start, if it went on. That line can only be of another process. */
+    Optional<LogEvent> releaseOutlivedHalt() {
+        Optional<LogEvent> halt = firstOf(Life.READY).flatMap(ready -> lastOf(event -> event.role() == Role.HALT
+            && ready.first().millis() - event.last().millis() > HALT_TAKES));
+        halt.ifPresent(events::remove);
+        return halt;
+    }
+
     /** @param succeeded whether a later process has replaced it */
     KafkaProcess close(boolean succeeded) {
         Optional<String> release = firstOf(Life.RELEASE).flatMap(event -> event.field(Field.RELEASE)).or(() -> jarRelease);

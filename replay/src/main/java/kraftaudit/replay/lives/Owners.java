@@ -63,13 +63,23 @@ final class Owners {
         }
     }
 
-    /** A node stays in its cluster until a line names another one. */
+    /** A node stays in its cluster until a line names another one. Files such as state-change.log go on across that line. */
     private static void inheritCluster(List<Run> ofNode) {
         ofNode.sort(Comparator.comparingLong(run -> run.first.written()));
         String cluster = ofNode.stream().filter(run -> run.cluster != null).map(run -> run.cluster).findFirst().orElse(null);
+        List<Run> heirs = new ArrayList<>();
         for (Run run : ofNode) {
-            cluster = run.cluster == null ? cluster : run.cluster;
-            run.cluster = cluster;
+            if (run.cluster == null) {
+                run.cluster = cluster;
+                run.inheritsCluster = cluster != null;
+            } else if (!run.cluster.equals(cluster)) {
+                heirs.stream().filter(heir -> heir.last.written() >= run.first.written()).forEach(heir -> heir.endAt(run));
+                heirs.clear();
+                cluster = run.cluster;
+            }
+            if (run.inheritsCluster && !run.hasStart) {
+                heirs.add(run);
+            }
         }
     }
 

@@ -19,6 +19,8 @@ final class Processes {
     /** A process that failed beside the current one, and may still be writing its last lines. */
     private OpenProcess loser;
     private LogTime lost;
+    /** The last process that was still running when another one started. */
+    private OpenProcess survivor;
 
     private Processes() {
     }
@@ -52,6 +54,7 @@ final class Processes {
             loser = current;
             lost = mark.time();
             current = previous;
+            survivor = previous;
             previous = null;
         }
     }
@@ -70,6 +73,9 @@ final class Processes {
 
     private void closeOthers() {
         if (previous != null) {
+            if (previous == survivor && previous.statedEnding().isEmpty()) {
+                current.releaseOutlivedHalt().ifPresent(halt -> previous.add(new Mark.Event(halt)));
+            }
             closed.add(previous.close(true));
         }
         if (loser != null) {

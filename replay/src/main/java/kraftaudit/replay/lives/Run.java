@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.text.Entry;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.reader.text.Writer;
+import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.cluster.LogLine;
 
 /** The lines that one node wrote to one file, from a start or the beginning of the file to the next start or its end. */
@@ -28,6 +30,10 @@ final class Run {
     final List<Stamp> derived = new ArrayList<>();
     int node = Context.NO_NODE;
     String cluster;
+    /** Whether no line of its own names the cluster. */
+    boolean inheritsCluster;
+    /** The first election since it last knew a leader; null if there was none. */
+    Catalogue.Match campaign;
     String controllerIncarnation;
     String jarRelease = "";
     boolean hasStart;
@@ -63,6 +69,15 @@ final class Run {
     boolean continues(Run earlier) {
         return node == earlier.node && Objects.equals(cluster, earlier.cluster) && writer.equals(earlier.writer)
             && fatalBursts + earlier.fatalBursts == 0;
+    }
+
+    /** Gives what it logged from the start of a later run on to that run. Its own last line is then unknown. */
+    void endAt(Run next) {
+        Predicate<Burst> later = burst -> burst.first().written() >= next.first.written();
+        next.bursts.addAll(bursts.stream().filter(later).toList());
+        bursts.removeIf(later);
+        last = firstOwn;
+        lastLine = firstOwnLine;
     }
 
     void noteOwnLine(Stamp stamp, long number) {

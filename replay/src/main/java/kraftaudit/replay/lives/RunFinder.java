@@ -28,6 +28,7 @@ final class RunFinder {
     Stamp latest = Stamp.NONE;
     final ClientText clientText = new ClientText();
     final LoadedWatermarks watermarks = new LoadedWatermarks();
+    final CutTails tails = new CutTails();
 
     /** A process begins. */
     Run start(Supplier<Run> fresh) {

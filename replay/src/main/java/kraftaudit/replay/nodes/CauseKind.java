@@ -41,7 +41,7 @@ public enum CauseKind {
         SETTING, Set.of("INVALID_SETTING", "MISSING_SETTING", "DYNAMIC_SETTING_REFUSED", "WRONG_NODE_ID", "WRONG_VOTERS",
             "NO_CONTROLLERS", "WRONG_LISTENERS", "UNROUTABLE_ADDRESS", "UNROUTABLE_VOTER", "MISSING_JAAS", "ZOOKEEPER_AUTHORIZER",
             "AUTHORIZER_NOT_READY", "INTERNAL_TOPIC_NOT_CREATED", "IMAGE_MISSES_VARIABLE", "IMAGE_REFUSES_PORT",
-            "IMAGE_REFUSES_SETTINGS"));
+            "IMAGE_REFUSES_SETTINGS", "THREAD_COUNT_REFUSED"));
 
     /** The cause that an entry of a text log states. Its exception says more than its text. */
     public static CauseKind of(LogEvent event) {

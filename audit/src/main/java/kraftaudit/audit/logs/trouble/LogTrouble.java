@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.Severity;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
@@ -19,6 +22,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Absences;
 
 /**
@@ -33,6 +37,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     private static final long RECENT = 60_000;
     /** A node that has waited for the quorum this long is stuck. */
     private static final long STUCK = 20_000;
+    /** Most elections succeed within three attempts. */
+    private static final int LONG_CAMPAIGN = 10;
     /** No time zone is further behind UTC. */
     private static final long WESTERNMOST = Duration.ofHours(12).toMillis();
     /** Why a node may be waiting for the quorum, the most telling first. */
@@ -41,7 +47,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Trouble that a process survives, but that is worth knowing long after, the most serious first. */
     private static final List<String> SERIOUS = List.of("OOM_KILLED", "SERVICE_KILLED", "OUT_OF_MEMORY", "LOG_DIR_ERROR", "FAULT",
         "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE", "REPLICATION_FAILED",
-        "UNCLEANABLE", "FUTURE_TIMESTAMP");
+        "DYNAMIC_SETTING_REFUSED", "UNCLEANABLE", "FUTURE_TIMESTAMP");
     /** Messages that say that another node, or the quorum, does not answer. */
     private static final List<String> ABOUT_PEERS = List.of("NODE_UNREACHABLE", "UNKNOWN_HOST", "HEARTBEAT_FAILED", "RAFT_ERROR",
         "BROKER_FENCED", "LEADER_RESIGNED", "NOT_ENOUGH_REPLICAS");
@@ -68,7 +74,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         /** Recent errors of the running process that the catalogue does not know. */
         UNRECOGNIZED(Severity.NOTE),
         /** Processes ended without a line that says why. */
-        VANISHED(Severity.NOTE);
+        VANISHED(Severity.NOTE),
+        /** Replicas dropped messages that a new leader lacked, and nothing says that those were committed. */
+        TAILS_CUT(Severity.NOTE);
 
         private final Severity severity;
 
@@ -96,6 +104,11 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         if (!truncations.isEmpty()) {
             found.add(new LogTrouble(Kind.TRUNCATED, node, List.of(), truncations));
         }
+        List<LogEvent> tails = node.events().stream().filter(event -> event.is("TAIL_CUT") && !event.fields().isEmpty())
+            .filter(event -> truncations.stream().noneMatch(loss -> isSameCut(loss, event))).toList();
+        if (!tails.isEmpty()) {
+            found.add(new LogTrouble(Kind.TAILS_CUT, node, List.of(), tails));
+        }
         List<LogEvent> survived = node.events().stream()
             .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty())
             .filter(event -> !blockers.contains(event) && !belongsToFailure(node, event))
@@ -112,25 +125,48 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return found;
     }
 
-    /** Whether the node's own metadata log goes on after its text log ends, which then does not show its present state. */
-    public static boolean ranAfter(CaptureHistory cluster, NodeLog log) {
+    private static boolean isSameCut(LogEvent one, LogEvent other) {
+        return Stream.of(Field.PARTITION, Field.OFFSET).allMatch(field -> one.field(field).equals(other.field(field)));
+    }
+
+    /**
+     * Whether a text log does not show the present: the node's own metadata log goes on after it, or it names no cluster and
+     * every metadata log begins after it.
+     */
+    public static boolean isOutdated(CaptureHistory cluster, NodeLog log) {
         LogTime last = log.last();
         long end = last.utc().orElse(last.written() + WESTERNMOST) + Absences.SLACK_MS;
-        return last.isKnown() && log.nodeId().isPresent() && cluster.copies().stream()
-            .anyMatch(copy -> copy.id().nodeId().equals(log.nodeId())
-                && copy.epochs().stream().anyMatch(epoch -> epoch.lastTimestamp() > end));
+        List<EpochSpan> own = cluster.copies().stream()
+            .filter(copy -> log.nodeId().isPresent() && copy.id().nodeId().equals(log.nodeId()))
+            .flatMap(copy -> copy.epochs().stream()).toList();
+        List<EpochSpan> all = cluster.copies().stream().flatMap(copy -> copy.epochs().stream()).toList();
+        boolean beforeCluster = log.clusterId().isEmpty() && !all.isEmpty()
+            && all.stream().allMatch(epoch -> epoch.firstTimestamp() > end);
+        return last.isKnown() && (beforeCluster || own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end));
     }
 
     /** The line that says most about it; empty for processes that vanished. */
     public Optional<LogEvent> cause() {
         if (endings.isEmpty()) {
-            return Optional.of(events.get(0));
+            return Optional.of(longest(events));
         }
         // A start that fails after a crash may only show a symptom of what the crash named.
         LogEvent latest = endings.get(endings.size() - 1).cause().orElse(null);
         List<String> roots = latest == null ? List.of() : latest.known().orElseThrow().after();
         return endings.stream().flatMap(ending -> ending.cause().stream()).filter(event -> roots.contains(event.kind()))
             .findFirst().or(() -> Optional.ofNullable(latest));
+    }
+
+    /** The first of some events, or the longest if they have durations. */
+    public static LogEvent longest(List<LogEvent> events) {
+        ToLongFunction<LogEvent> millis = event -> event.field(Field.MILLIS).map(Long::parseLong).orElse(0L);
+        return events.stream().reduce((kept, next) -> millis.applyAsLong(next) > millis.applyAsLong(kept) ? next : kept)
+            .orElseThrow();
+    }
+
+    /** Whether the node stands for election again and again. */
+    public boolean isCampaign() {
+        return kind == Kind.BLOCKED && events.get(0).is("ELECTION");
     }
 
     /** Whether a client could have written all the lines that show it. */
@@ -168,7 +204,10 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<Ending> series = new ArrayList<>();
         for (KafkaProcess process : node.processes()) {
             boolean failed = process.ending().filter(Ending::isFailure).isPresent();
-            if (!series.isEmpty() && (!failed || ranForLong(process))) {
+            // A process can outlive one that started later.
+            boolean inOrder = failed && !series.isEmpty()
+                && series.get(series.size() - 1).at().compareTo(process.ending().orElseThrow().at()) <= 0;
+            if (!series.isEmpty() && (!inOrder || ranForLong(process))) {
                 found.add(new LogTrouble(Kind.FAILED_EARLIER, node, series, List.of()));
                 series.clear();
             }
@@ -199,11 +238,19 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         boolean noLeader = recent.stream().anyMatch(event -> event.is("NO_HIGH_WATERMARK")
             && process.last().millis() - event.last().millis() < 2000
             && event.last().millis() - Math.max(event.first().millis(), process.first().millis()) > STUCK);
-        if (!blockers.isEmpty() || !startHangs && !noLeader) {
+        if (!blockers.isEmpty()) {
             return blockers;
         }
-        return REASONS_TO_WAIT.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
-            .filter(events -> !events.isEmpty()).findFirst().orElse(List.of());
+        List<String> reasons = startHangs || noLeader ? REASONS_TO_WAIT : List.of();
+        return reasons.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
+            .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> campaign(recent));
+    }
+
+    /** Many elections in a row, after which the node has found no leader. */
+    private static List<LogEvent> campaign(List<LogEvent> recent) {
+        return recent.stream().filter(event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN)
+            .filter(event -> recent.stream().filter(found -> found.is("FOUND_LEADER"))
+                .allMatch(found -> found.last().compareTo(event.last()) < 0)).toList();
     }
 
     private static boolean isSerious(LogEvent event) {

@@ -65,7 +65,8 @@ public final class LogWords {
     public static String event(LogEvent event) {
         Optional<String> reason = reason(event);
         if (event.message().isPresent()) {
-            return filled(event.message().get(), event) + reason.map(words -> ": " + words).orElse("");
+            return filled(event.message().get(), event)
+                + reason.filter(any -> !event.reason().equals(event.message())).map(words -> ": " + words).orElse("");
         }
         if (event.reason().isPresent()) {
             return reason.orElseThrow() + (event.logger().isEmpty() ? "" : ", in " + event.logger());
@@ -168,14 +169,19 @@ public final class LogWords {
         return switch (trouble.kind()) {
             case DOWN -> node + " " + failures(trouble);
             case FAILED_EARLIER -> node + " " + failures(trouble) + (isRestarted(trouble) ? ". It has started since" : "");
-            case BLOCKED -> node + " is still in trouble when its log ends: " + cause(events.get(0)) + repeats(events);
+            case BLOCKED -> trouble.isCampaign()
+                ? node + " has no quorum leader when its log ends: it stood for election and got no majority" + repeats(events)
+                : node + " is still in trouble when its log ends: " + cause(events.get(0)) + repeats(events);
+            case TAILS_CUT -> node + " " + event(events.get(0)) + at(events.get(0).first())
+                + (events.size() > 1 ? ", and made " + English.count(events.size() - 1L, "more such cut") : "")
+                + ". These messages are lost if they were sent with acks=1";
             case TRUNCATED -> node + " " + truncated(events);
-            case ONGOING -> node + " keeps reporting: " + event(events.get(0)) + repeats(events);
+            case ONGOING -> node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
             case UNRECOGNIZED -> node + " logged an error that kraft-audit does not know: " + unknown(events.get(0))
                 + repeats(events.subList(0, 1))
                 + (events.size() > 1 ? ". It logged " + English.count(events.size() - 1L, "other unknown error") : "");
-            case SURVIVED -> (trouble.node().nodeId().isPresent() ? node : "a text log") + " reported: " + event(events.get(0))
-                + repeats(events) + (wentOn(trouble) ? ". The process kept running" : "");
+            case SURVIVED -> (trouble.node().nodeId().isPresent() ? node : "a text log") + " reported: "
+                + event(LogTrouble.longest(events)) + repeats(events) + (wentOn(trouble) ? ". The process kept running" : "");
             case VANISHED -> node + " ended without logging why, after " + time(last(trouble.endings()).at())
                 + (trouble.endings().size() > 1 ? " and " + times(trouble.endings().size() - 1) + " before" : "")
                 + ". A kill or a power loss leaves no line";
