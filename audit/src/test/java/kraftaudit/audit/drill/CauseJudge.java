@@ -1,0 +1,86 @@
+package kraftaudit.audit.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import kraftaudit.audit.drill.Truth.Injected;
+import kraftaudit.audit.drill.Truth.Phase;
+
+/** Compares the diagnoses of one capture with what was injected. It knows nothing of the product but its JSON. */
+record CauseJudge(Truth truth, List<Said> diagnoses) {
+    private static final Set<String> LASTING = Set.of("ACT_NOW", "DOWN", "AT_RISK");
+
+    /** One diagnosis. */
+    record Said(String urgency, String kind, List<Integer> nodes, String summary) {
+        static Said of(JsonNode diagnosis) {
+            List<Integer> nodes = new ArrayList<>();
+            diagnosis.get("causeNodes").forEach(node -> nodes.add(node.asInt()));
+            return new Said(diagnosis.get("urgency").asText(), diagnosis.get("causeKind").asText(), nodes,
+                diagnosis.get("summary").asText());
+        }
+
+        static Said ofTrouble(JsonNode trouble) {
+            String urgency = switch (trouble.get("kind").asText()) {
+                case "DOWN", "BLOCKED" -> "DOWN";
+                case "ONGOING" -> "AT_RISK";
+                case "TRUNCATED" -> "LOST";
+                case "UNRECOGNIZED", "TAILS_CUT" -> "UNCERTAIN";
+                default -> "OVER";
+            };
+            List<Integer> nodes = new ArrayList<>();
+            trouble.path("causeNodes").forEach(node -> nodes.add(node.asInt()));
+            return new Said(urgency, trouble.path("causeKind").asText("NOT_SHOWN"), nodes, trouble.get("summary").asText());
+        }
+
+        boolean namesCause() {
+            return !kind.equals("NOT_SHOWN");
+        }
+    }
+
+    /** What became of the first diagnosis. */
+    enum Mark { RIGHT, NOT_SHOWN, NO_DIAGNOSIS, WRONG }
+
+    /** While a fault lasts, it has to lead. Afterwards, any of the faults may. */
+    Mark mark() {
+        if (diagnoses.isEmpty()) {
+            return Mark.NO_DIAGNOSIS;
+        }
+        Said first = diagnoses.get(0);
+        List<Injected> faults = truth.faults();
+        List<Injected> leading = truth.phase() == Phase.DURING ? faults.subList(faults.size() - 1, faults.size()) : faults;
+        if (fitsFaults(first) && leading.stream()
+            .anyMatch(fault -> fault.kind().equals(first.kind()) && first.nodes().containsAll(fault.nodes()))) {
+            return Mark.RIGHT;
+        }
+        return first.namesCause() ? Mark.WRONG : Mark.NOT_SHOWN;
+    }
+
+    /** Whether that kind was injected, and at all the nodes that are blamed. */
+    private boolean fitsFaults(Said said) {
+        List<Injected> same = truth.faults().stream().filter(fault -> fault.kind().equals(said.kind())).toList();
+        return same.stream().anyMatch(fault -> fault.nodes().isEmpty())
+            || !same.isEmpty() && same.stream().flatMap(fault -> fault.nodes().stream()).toList().containsAll(said.nodes());
+    }
+
+    /** Trouble lasts, and no diagnosis says that any does. Doubt is not enough. */
+    boolean isFalseAllClear() {
+        return truth.phase() == Phase.DURING && diagnoses.stream().noneMatch(said -> LASTING.contains(said.urgency()));
+    }
+
+    /** Before any fault, nothing may be reported but doubt. After the cure, nothing may be said to last. */
+    boolean isFalseAlarm() {
+        return diagnoses.stream().anyMatch(said -> switch (truth.phase()) {
+            case HEALTHY -> !said.urgency().equals("UNCERTAIN");
+            case DURING -> false;
+            case AFTER -> LASTING.contains(said.urgency());
+        });
+    }
+
+    /** The diagnoses that name a cause which did not happen at those nodes. */
+    List<Said> contradictions() {
+        return diagnoses.stream().filter(said -> said.namesCause() && !fitsFaults(said))
+            .filter(said -> !(said.kind().equals("STOPPED") && truth.stopped().containsAll(said.nodes())))
+            .filter(said -> !(said.kind().equals("KILLED") && truth.killed().containsAll(said.nodes()))).toList();
+    }
+}

@@ -1,0 +1,97 @@
+package kraftaudit.audit.drill;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kraftaudit.audit.drill.CauseJudge.Said;
+
+/** Audits the captures of {@link CauseBenchmark}, with all sources and with fewer, and prints every miss and the totals. */
+public final class CauseScore {
+    private final Map<Sources, Map<String, Integer>> totals = new EnumMap<>(Sources.class);
+
+    /** What the product is given. */
+    private enum Sources {
+        ALL(path -> true),
+        /** Then nothing says whether a process runs. */
+        WITHOUT_NOTES(path -> !path.endsWith(Testbed.NOTES)),
+        METADATA_LOG(path -> path.matches(".*/(__cluster_metadata-0/.*|meta.properties|bootstrap.checkpoint)")),
+        TEXT_LOGS(path -> path.contains("/logs/"));
+
+        private final Predicate<String> takes;
+
+        Sources(Predicate<String> takes) {
+            this.takes = takes;
+        }
+    }
+
+    private CauseScore() {
+    }
+
+    /** Takes the folders of captures. */
+    public static void main(String[] args) throws IOException {
+        CauseScore score = new CauseScore();
+        for (Path capture : Stream.of(args).map(Path::of).filter(folder -> Files.exists(folder.resolve(Truth.FILE))).toList()) {
+            Truth truth = new ObjectMapper().readValue(capture.resolve(Truth.FILE).toFile(), Truth.class);
+            for (Sources sources : Sources.values()) {
+                score.add(capture, sources, new CauseJudge(truth, ask(part(capture, sources), sources)));
+            }
+        }
+        score.totals.forEach((sources, counts) -> System.out.println(sources + " " + counts));
+    }
+
+    /** A folder with links to some files of a capture. */
+    private static Path part(Path capture, Sources sources) throws IOException {
+        Path copies = capture.resolve("copies");
+        Path part = capture.resolve(sources.name().toLowerCase(Locale.ROOT));
+        if (!Files.exists(part)) {
+            try (Stream<Path> files = Files.walk(copies)) {
+                for (Path file : files.filter(Files::isRegularFile).map(copies::relativize).toList()) {
+                    if (sources.takes.test(file.toString())) {
+                        Files.createDirectories(part.resolve(file).getParent());
+                        Files.createLink(part.resolve(file), copies.resolve(file));
+                    }
+                }
+            }
+        }
+        return part;
+    }
+
+    /** Without a metadata log there are no diagnoses. The list of trouble that {@code logs} prints takes their place. */
+    private static List<Said> ask(Path folder, Sources sources) throws IOException {
+        boolean text = sources == Sources.TEXT_LOGS;
+        List<Said> answers = new ArrayList<>();
+        Operator.ask(text ? "logs" : "audit", folder.toString()).get(text ? "trouble" : "diagnoses")
+            .forEach(entry -> answers.add(text ? Said.ofTrouble(entry) : Said.of(entry)));
+        return answers;
+    }
+
+    private void add(Path capture, Sources sources, CauseJudge judge) {
+        boolean healthy = judge.truth().phase() == Truth.Phase.HEALTHY;
+        List<String> marks = new ArrayList<>(List.of(healthy ? "HEALTHY" : judge.mark().name()));
+        if (judge.isFalseAllClear()) {
+            marks.add("FALSE_ALL_CLEAR");
+        }
+        if (judge.isFalseAlarm()) {
+            marks.add("FALSE_ALARM");
+        }
+        if (!judge.contradictions().isEmpty()) {
+            marks.add("CONTRADICTION");
+        }
+        marks.forEach(mark -> totals.computeIfAbsent(sources, any -> new TreeMap<>()).merge(mark, 1, Integer::sum));
+        if (marks.size() > 1 || !healthy && judge.mark() != CauseJudge.Mark.RIGHT) {
+            System.out.println(capture.getFileName() + " " + sources + " " + marks + " " + judge.truth().phase() + " "
+                + judge.truth().faults().stream().map(fault -> fault.fault() + fault.nodes()).toList());
+            judge.diagnoses().forEach(said -> System.out.printf("    %s %s%s %s%n", said.urgency(), said.kind(), said.nodes(),
+                said.summary()));
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package kraftaudit.audit.drill;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
+
+/** The network in front of the controllers. It passes requests and answers on, or delays them, or holds them back. */
+final class Relay implements AutoCloseable {
+    /** After its size, a request has an API key, a version, a correlation id and the length of its client id. */
+    private static final int CLIENT_ID_AT = 14;
+
+    private final List<AutoCloseable> sockets = new CopyOnWriteArrayList<>();
+    private volatile BiPredicate<Integer, Integer> cut = (caller, callee) -> false;
+    private volatile int delayMs;
+
+    private interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Takes connections for a node on one port, and leads them to the port on which it listens. */
+    void serve(int node, int port, int realPort) throws IOException {
+        ServerSocket server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        sockets.add(server);
+        inBackground(() -> {
+            while (!server.isClosed()) {
+                Socket caller = server.accept();
+                inBackground(() -> connect(caller, node, realPort));
+            }
+        });
+    }
+
+    /** Nothing passes on the connections that match, as behind a firewall that drops packets. */
+    void cut(BiPredicate<Integer, Integer> callerAndCallee) {
+        cut = callerAndCallee;
+    }
+
+    void delay(int eachWayMs) {
+        delayMs = eachWayMs;
+    }
+
+    void mend() {
+        cut = (caller, callee) -> false;
+        delayMs = 0;
+    }
+
+    private void connect(Socket caller, int node, int realPort) throws IOException, InterruptedException {
+        try (caller; Socket callee = new Socket(InetAddress.getLoopbackAddress(), realPort)) {
+            caller.setTcpNoDelay(true);
+            callee.setTcpNoDelay(true);
+            byte[] first = read(caller);
+            int from = callerOf(first);
+            inBackground(() -> {
+                try (caller) {
+                    pump(read(callee), callee, caller, from, node);
+                }
+            });
+            pump(first, caller, callee, from, node);
+        }
+    }
+
+    /** Nodes put their id into their client id, as in {@code raft-client-2}. */
+    private static int callerOf(byte[] request) {
+        String client = new String(request, CLIENT_ID_AT, ByteBuffer.wrap(request).getShort(CLIENT_ID_AT - 2),
+            StandardCharsets.UTF_8);
+        return Integer.parseInt("0" + client.replaceAll("\\D", ""));
+    }
+
+    private void pump(byte[] first, Socket in, Socket out, int caller, int callee) throws IOException, InterruptedException {
+        for (byte[] message = first; ; message = read(in)) {
+            Thread.sleep(delayMs);
+            while (cut.test(caller, callee)) {
+                Thread.sleep(100);
+            }
+            out.getOutputStream().write(message);
+        }
+    }
+
+    private static byte[] read(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        int size = in.readInt();
+        byte[] message = ByteBuffer.allocate(Integer.BYTES + size).putInt(size).array();
+        in.readFully(message, Integer.BYTES, size);
+        return message;
+    }
+
+    private static void inBackground(Work work) {
+        Thread thread = new Thread(() -> {
+            try {
+                work.run();
+            } catch (IOException | InterruptedException closed) {
+                // One side has hung up, and the other one learns it from its closed socket.
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void close() {
+        mend();
+        for (AutoCloseable socket : sockets) {
+            try {
+                socket.close();
+            } catch (Exception failure) {
+                throw new IllegalStateException(failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,333 @@
+package kraftaudit.audit.drill;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Injects the faults of {@link Injection} into a testbed. Each method returns when the trouble has had time to show. */
+final class Saboteur {
+    private static final int TROUBLE_MS = 9_000;
+
+    private final Testbed bed;
+    private final Machines machines;
+
+    interface Cure {
+        void apply() throws Exception;
+    }
+
+    /**
+     * @param rounds the nodes at which the cause lies, for each time that it struck; the last one lasts
+     * @param cure   ends the trouble, and returns when the cluster is whole
+     */
+    record Damage(List<List<Integer>> rounds, Cure cure) {
+        static Damage at(List<Integer> nodes, Cure cure) {
+            return new Damage(List.of(nodes), cure);
+        }
+    }
+
+    Saboteur(Testbed bed) {
+        this.bed = bed;
+        machines = bed.machines;
+    }
+
+    int broker() {
+        return bed.anyBroker();
+    }
+
+    int leader() throws Exception {
+        return bed.leader();
+    }
+
+    int follower() throws Exception {
+        return bed.anyFollower();
+    }
+
+    List<Integer> majority() {
+        int spared = bed.any(machines.layout().controllers());
+        return machines.layout().controllers().stream().filter(node -> node != spared).toList();
+    }
+
+    private Damage lasting(List<Integer> nodes, Cure cure) throws InterruptedException {
+        Thread.sleep(TROUBLE_MS + bed.random().nextInt(2_000));
+        return Damage.at(nodes, cure);
+    }
+
+    /** For a fault that may end the process. It is cured by a restart. */
+    private Damage fatal(int node, Cure repair) throws Exception {
+        Thread.sleep(bed.awaitExit(node, 12) ? 6_000 : 0);
+        return Damage.at(List.of(node), () -> {
+            bed.stop(node);
+            repair.apply();
+            bed.start(List.of(node));
+        });
+    }
+
+    private void settle() throws Exception {
+        Thread.sleep(3_000);
+        bed.clients.awaitInSync();
+    }
+
+    // ---- processes ----
+
+    Damage kill(List<Integer> nodes) throws Exception {
+        bed.kill(nodes);
+        return lasting(nodes, () -> bed.start(nodes));
+    }
+
+    Damage killAll() throws Exception {
+        return kill(bed.nodes());
+    }
+
+    /** The first broker is back when the second one dies. */
+    Damage killInTurn() throws Exception {
+        int first = broker();
+        bed.kill(List.of(first));
+        bed.start(List.of(first));
+        Damage second = kill(List.of(bed.any(bed.brokers().stream().filter(node -> node != first).toList())));
+        return new Damage(List.of(List.of(first), second.rounds().get(0)), second.cure());
+    }
+
+    Damage leaveStopped(List<Integer> nodes) throws Exception {
+        for (int node : nodes) {
+            bed.stop(node);
+        }
+        return lasting(nodes, () -> bed.start(nodes));
+    }
+
+    Damage freeze(int node) throws Exception {
+        machines.signal(node, "STOP");
+        return lasting(List.of(node), () -> {
+            machines.signal(node, "CONT");
+            settle();
+        });
+    }
+
+    Damage limit(String limit) throws Exception {
+        int node = broker();
+        machines.run(node, "prlimit --" + limit + " --pid $(cat " + machines.folder(node) + ".pid)");
+        return fatal(node, () -> { });
+    }
+
+    /** Text logs stay below the limit, and the indexes of a new segment do not. */
+    Damage limitFileSize() throws Exception {
+        bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.ORDERS), "segment.index.bytes", "10485760");
+        return limit("fsize=8000000");
+    }
+
+    // ---- the network ----
+
+    /** @param bothWays whether its own calls are dropped as well as those to it */
+    Damage cutOff(int node, boolean bothWays) throws Exception {
+        bed.relay.cut((caller, callee) -> caller.intValue() != callee && (callee == node || bothWays && caller == node));
+        return lasting(List.of(node), this::mend);
+    }
+
+    Damage slowNetwork() throws Exception {
+        bed.relay.delay(800);
+        Thread.sleep(TROUBLE_MS);
+        return lasting(List.of(), this::mend);
+    }
+
+    private void mend() throws Exception {
+        bed.relay.mend();
+        settle();
+    }
+
+    // ---- disks ----
+
+    private void remount(int node, String options) throws Exception {
+        machines.run(node, "mount -o remount," + options + " " + machines.data(node));
+    }
+
+    /** Sets a limit of the volume to what is in use. The broker must not write in between. */
+    Damage shrinkVolume(String option, String column, String unit) throws Exception {
+        int node = broker();
+        machines.signal(node, "STOP");
+        remount(node, option + "=$(df --output=" + column + " " + machines.data(node) + " | tail -1 | tr -d ' ')" + unit);
+        machines.signal(node, "CONT");
+        return fatal(node, () -> remount(node, "size=256m,nr_inodes=100000"));
+    }
+
+    Damage mountReadOnly() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        remount(node, "ro");
+        machines.start(node);
+        return fatal(node, () -> remount(node, "rw"));
+    }
+
+    Damage pullSecondDisk() throws Exception {
+        int node = broker();
+        Path away = Files.move(bed.secondDisk(node), machines.work().resolve("pulled"));
+        return fatal(node, () -> Files.move(away, bed.secondDisk(node)));
+    }
+
+    Damage replaceDisk() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        machines.run(node, "find " + machines.data(node) + " -mindepth 1 -delete");
+        machines.writeIdentity(node, "kRaftAuditNewDisk0000A");
+        return fatal(node, () -> { });
+    }
+
+    Damage restoreDisk() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        machines.run(node, "cd " + machines.data(node) + " && find . -mindepth 1 -delete && cp -Rp " + bed.snapshot(node)
+            + "/. .");
+        return fatal(node, () -> { });
+    }
+
+    Damage losePower() throws Exception {
+        int node = broker();
+        bed.kill(List.of(node));
+        for (Path segment : Segments.below(machines.data(node)).stream()
+            .collect(Collectors.toMap(Path::getParent, last -> last, (earlier, later) -> later)).values()) {
+            Segments.cut(segment, 40, false);
+        }
+        return lasting(List.of(node), () -> bed.start(List.of(node)));
+    }
+
+    Damage attachForeignVolume() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        Path own = Files.move(machines.data(node), machines.work().resolve("own"));
+        Files.writeString(Files.createDirectories(machines.data(node)).resolve("meta.properties"),
+            "version=1\ncluster.id=kRaftAuditOtherKafka0A\nnode.id=" + node + "\ndirectory.id=kRaftAuditNewDisk0000A\n");
+        machines.start(node);
+        return fatal(node, () -> machines.run(node, "rm -r " + machines.data(node) + " && mv " + own + " "
+            + machines.data(node)));
+    }
+
+    /** The cure is to let the broker fetch the log again. */
+    Damage damageMetadataLog() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        Path log = machines.data(node).resolve("__cluster_metadata-0");
+        Segments.losePage(log.resolve("00000000000000000000.log"), 1);
+        machines.start(node);
+        return fatal(node, () -> machines.run(node, "rm -r " + log));
+    }
+
+    // ---- settings and credentials ----
+
+    String toDeadPort(String addresses) {
+        return addresses.replaceAll(":\\d+", ":" + bed.deadPort());
+    }
+
+    private Cure restartWith(int node, String key, UnaryOperator<String> edit) throws Exception {
+        Properties right = machines.settings(node);
+        Properties wrong = machines.settings(node);
+        wrong.put(key, edit.apply(right.getProperty(key)));
+        bed.stop(node);
+        machines.write(node, wrong);
+        machines.start(node);
+        return () -> machines.write(node, right);
+    }
+
+    Damage restartWith(String key, UnaryOperator<String> edit) throws Exception {
+        int node = broker();
+        return fatal(node, restartWith(node, key, edit));
+    }
+
+    Damage advertiseDeadPort() throws Exception {
+        int node = broker();
+        Properties settings = machines.settings(node);
+        String advertised = settings.getProperty("advertised.listeners",
+            settings.getProperty("listeners").replaceFirst(",CONTROLLER.*", ""));
+        Cure repair = restartWith(node, "advertised.listeners", old -> advertised.replaceFirst(":\\d+", ":" + bed.deadPort()));
+        Thread.sleep(5_000);
+        bed.clients.awaitInSync();
+        Clients.await("the leaders have moved back", () -> {
+            bed.electPreferredLeaders();
+            return true;
+        });
+        return fatal(node, repair);
+    }
+
+    Damage swapKeystore() throws Exception {
+        String stranger = bed.keystore("stranger");
+        return restartWith("ssl.keystore.location", old -> stranger);
+    }
+
+    /** Open connections go on working, so it takes a restart to show. */
+    Damage removeUser() throws Exception {
+        bed.clients.admin().alterUserScramCredentials(
+            List.of(new UserScramCredentialDeletion(Testbed.USER, ScramMechanism.SCRAM_SHA_256))).all().get();
+        int node = broker();
+        bed.stop(node);
+        bed.launch(List.of(node));
+        return lasting(List.of(), () -> {
+            bed.createUser();
+            settle();
+        });
+    }
+
+    /** A running broker accepts twice its number of threads. At its start, it compares with the number in its file. */
+    Damage raiseThreadsTwice() throws Exception {
+        int node = broker();
+        for (String threads : List.of("4", "8")) {
+            bed.store(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(node)), "num.io.threads", threads);
+            Thread.sleep(1_000);
+        }
+        bed.stop(node);
+        bed.start(List.of(node));
+        return Damage.at(List.of(node), () -> { });
+    }
+
+    // ---- requests of an administrator ----
+
+    Damage unregister() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        bed.clients.admin().unregisterBroker(node).all().get();
+        return lasting(List.of(node), () -> { });
+    }
+
+    Damage throttleReassignment() throws Exception {
+        for (String side : List.of("leader", "follower")) {
+            bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.CLICKS), side + ".replication.throttled.replicas",
+                "*");
+            for (int node : bed.brokers()) {
+                bed.store(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(node)),
+                    side + ".replication.throttled.rate", "1");
+            }
+        }
+        int from = bed.clients.describe(new TopicPartition(Clients.CLICKS, 0)).replicas().get(0).id();
+        bed.reassign(0, from);
+        Damage damage = lasting(List.of(), () -> { });
+        if (bed.clients.admin().listPartitionReassignments().reassignments().get().isEmpty()) {
+            throw new IllegalStateException("the throttle did not hold the reassignment");
+        }
+        return damage;
+    }
+
+    /** A follower misses messages, the leader is stopped, and somebody elects the follower. */
+    Damage electUncleanly() throws Exception {
+        TopicPartition partition = new TopicPartition(Clients.CLICKS, bed.random().nextInt(3));
+        List<Node> replicas = bed.clients.describe(partition).replicas();
+        int complete = replicas.get(0).id();
+        int behind = replicas.get(1).id();
+        bed.stop(behind);
+        bed.clients.awaitWrites(partition);
+        bed.stop(complete);
+        machines.start(behind);
+        Clients.await("the follower leads", () -> {
+            bed.clients.admin().electLeaders(ElectionType.UNCLEAN, Set.of(partition)).partitions().get();
+            Node leader = bed.clients.describe(partition).leader();
+            return leader != null && leader.id() == behind;
+        });
+        bed.clients.awaitWrites(partition);
+        return Damage.at(List.of(), () -> bed.start(List.of(complete)));
+    }
+}

@@ -1,0 +1,297 @@
+package kraftaudit.audit.drill;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import kraftaudit.audit.drill.Machines.Layout;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** A running cluster with producers, built so that certain faults can be injected into it. */
+final class Testbed implements AutoCloseable {
+    static final String NOTES = "kraft-audit-collect.txt";
+    static final String USER = "replication";
+    static final String LOGIN = "listener.name.internal.scram-sha-256.sasl.jaas.config";
+    private static final String PASSWORD = "benchmark";
+
+    final Machines machines;
+    final Clients clients;
+    final Relay relay = new Relay();
+    private final Set<Need> needs;
+    private final Random random;
+    private final int basePort;
+    private final Set<Integer> stopped = new TreeSet<>();
+    private final Set<Integer> killed = new TreeSet<>();
+
+    /** What a fault requires of the cluster. */
+    enum Need { SEPARATE, THREE_VOTERS, STATIC_QUORUM, RELAY, VOLUMES, TWO_DISKS, SNAPSHOTS, SCRAM, TLS }
+
+    Testbed(Installation kafka, Set<Need> needs, Random random, Path work, int basePort) {
+        this.needs = Set.copyOf(needs);
+        this.random = random;
+        this.basePort = basePort;
+        boolean separate = random.nextInt(4) == 0 || needs.contains(Need.SEPARATE);
+        boolean dynamic = random.nextBoolean() && !needs.contains(Need.STATIC_QUORUM);
+        List<Integer> controllers = separate && !needs.contains(Need.THREE_VOTERS) ? List.of(1) : List.of(1, 2, 3);
+        machines = new Machines(kafka, new Layout(controllers, separate ? List.of(11, 12, 13) : controllers, dynamic, false),
+            work,
+            basePort);
+        clients = new Clients(machines.bootstrap(), brokers());
+    }
+
+    List<Integer> brokers() {
+        return machines.layout().brokers();
+    }
+
+    List<Integer> nodes() {
+        return machines.layout().nodes();
+    }
+
+    <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    Random random() {
+        return random;
+    }
+
+    int anyBroker() {
+        return any(brokers());
+    }
+
+    int leader() throws Exception {
+        List<Integer> found = new ArrayList<>();
+        Clients.await("the quorum has a leader",
+            () -> found.add(clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId()));
+        return found.get(0);
+    }
+
+    int anyFollower() throws Exception {
+        int leader = leader();
+        return any(machines.layout().controllers().stream().filter(node -> node != leader).toList());
+    }
+
+    /** A port of the benchmark on which nothing listens. */
+    int deadPort() {
+        return basePort + 99;
+    }
+
+    Path secondDisk(int node) {
+        return machines.folder(node).resolve("data2");
+    }
+
+    Path snapshot(int node) {
+        return machines.work().resolve("snapshot" + node);
+    }
+
+    void begin() throws Exception {
+        if (needs.contains(Need.VOLUMES)) {
+            for (int node : brokers()) {
+                machines.run(node, "mount -t tmpfs -o size=256m volume " + Files.createDirectories(machines.data(node)));
+            }
+        }
+        machines.install();
+        for (int node : nodes()) {
+            configure(node);
+        }
+        start(nodes());
+        if (needs.contains(Need.SCRAM)) {
+            createUser();
+        }
+        for (String topic : List.of(Clients.ORDERS, Clients.CLICKS, Clients.SCRATCH)) {
+            clients.create(topic);
+        }
+        clients.beginWriting();
+        clients.awaitWrites(Clients.partitions().get(0));
+        for (int node : needs.contains(Need.SNAPSHOTS) ? brokers() : List.<Integer>of()) {
+            machines.signal(node, "STOP");
+            machines.run(node, "cp -Rp " + machines.data(node) + " " + snapshot(node));
+            machines.signal(node, "CONT");
+        }
+    }
+
+    /** The quorum has Kafka's default timeouts. Sessions are shorter than by default, to save time. */
+    private void configure(int node) throws Exception {
+        Properties settings = machines.settings(node);
+        settings.keySet().removeAll(List.of("controller.quorum.fetch.timeout.ms", "controller.quorum.election.timeout.ms",
+            "initial.broker.registration.timeout.ms"));
+        settings.put("broker.session.timeout.ms", "5000");
+        if (brokers().contains(node) && needs.contains(Need.TWO_DISKS)) {
+            settings.put("log.dirs", machines.data(node) + "," + secondDisk(node));
+            Files.writeString(Files.createDirectories(secondDisk(node)).resolve("meta.properties"),
+                Files.readString(machines.data(node).resolve("meta.properties")).replace("Directory", "OtherDisk"));
+        }
+        if (brokers().contains(node) && (needs.contains(Need.SCRAM) || needs.contains(Need.TLS))) {
+            secure(node, settings);
+        }
+        if (machines.layout().controllers().contains(node) && needs.contains(Need.RELAY)) {
+            int port = basePort + 20 + node;
+            settings.put("listeners", settings.getProperty("listeners").replace(":" + port, ":" + (port + 20)));
+            relay.serve(node, port, port + 20);
+        }
+        machines.write(node, settings);
+    }
+
+    /** The brokers replicate over a listener of their own. */
+    private void secure(int node, Properties settings) throws Exception {
+        String listener = "INTERNAL://127.0.0.1:" + (basePort + 60 + node) + ",";
+        for (String key : List.of("listeners", "advertised.listeners")) {
+            settings.computeIfPresent(key, (any, others) -> listener + others);
+        }
+        String protocol = (needs.contains(Need.SCRAM) ? "SASL_" : "") + (needs.contains(Need.TLS) ? "SSL" : "PLAINTEXT");
+        settings.putAll(Map.of("inter.broker.listener.name", "INTERNAL", "listener.security.protocol.map",
+            "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,INTERNAL:" + protocol));
+        if (needs.contains(Need.SCRAM)) {
+            settings.putAll(Map.of("sasl.enabled.mechanisms", "SCRAM-SHA-256", "sasl.mechanism.inter.broker.protocol",
+                "SCRAM-SHA-256", LOGIN, login(PASSWORD)));
+        }
+        if (needs.contains(Need.TLS)) {
+            settings.putAll(Map.of("ssl.keystore.location", keystore("trusted"), "ssl.keystore.password", PASSWORD,
+                "ssl.truststore.location", keystore("trusted"), "ssl.truststore.password", PASSWORD));
+        }
+    }
+
+    static String login(String password) {
+        return "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + USER + "\" password=\""
+            + password + "\";";
+    }
+
+    /** A file with a self-signed certificate. */
+    String keystore(String name) throws Exception {
+        Path file = machines.work().resolve(name + ".p12");
+        if (!Files.exists(file)) {
+            machines.run(1, "keytool -genkeypair -keyalg EC -dname CN=" + name + " -ext san=ip:127.0.0.1 -storepass " + PASSWORD
+                + " -keystore " + file);
+        }
+        return file.toString();
+    }
+
+    void createUser() throws Exception {
+        clients.admin().alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(USER,
+            new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), PASSWORD))).all().get();
+    }
+
+    /** Starts nodes, and waits until the cluster is whole. */
+    void start(List<Integer> nodes) throws Exception {
+        launch(nodes);
+        clients.awaitInSync();
+    }
+
+    /** Starts nodes, and waits until they serve. */
+    void launch(List<Integer> nodes) throws Exception {
+        Map<Integer, Long> before = new TreeMap<>();
+        for (int node : nodes) {
+            before.put(node, finishedStarts(node));
+            machines.start(node);
+        }
+        for (int node : nodes) {
+            Clients.await("node " + node + " has started", () -> {
+                if (!machines.isRunning(node) && awaitExit(node, 0)) {
+                    throw new IllegalStateException("node " + node + " did not start");
+                }
+                return finishedStarts(node) > before.get(node);
+            });
+        }
+    }
+
+    private long finishedStarts(int node) throws IOException {
+        Path log = machines.folder(node).resolve("logs/server.log");
+        return Files.exists(log) ? Files.readString(log).lines().filter(line -> line.contains("Kafka Server started")).count()
+            : 0;
+    }
+
+    /** Kills the node if it hangs. */
+    void stop(int node) throws Exception {
+        if (machines.isRunning(node)) {
+            stopped.add(node);
+            machines.signal(node, "TERM");
+            if (!awaitExit(node, 10)) {
+                kill(List.of(node));
+            }
+        }
+    }
+
+    boolean awaitExit(int node, int seconds) throws Exception {
+        for (int i = 0; i < 10 * seconds && machines.isRunning(node); i++) {
+            Thread.sleep(100);
+        }
+        // A process loses its command line before its locks are released.
+        Thread.sleep(200);
+        return !machines.isRunning(node);
+    }
+
+    void kill(List<Integer> nodes) throws Exception {
+        killed.addAll(nodes);
+        machines.kill(nodes);
+    }
+
+    void electPreferredLeaders() throws Exception {
+        clients.admin().electLeaders(ElectionType.PREFERRED, Set.copyOf(Clients.partitions())).partitions().get();
+    }
+
+    void store(ConfigResource resource, String key, String value) throws Exception {
+        clients.admin().incrementalAlterConfigs(Map.of(resource,
+            List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)))).all().get();
+    }
+
+    /** Asks to move a partition away from a broker. */
+    void reassign(int number, int from) throws Exception {
+        TopicPartition partition = new TopicPartition(Clients.CLICKS, number);
+        List<Integer> others = brokers().stream().filter(id -> id != from).toList();
+        clients.admin().alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(others)))).all()
+            .get();
+    }
+
+    /** Copies all nodes, and adds to each log directory what {@code collect} notes about its process. */
+    void capture(Path folder, String release, Truth.Phase phase, List<Truth.Injected> faults) throws Exception {
+        Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        Path copies = Files.move(machines.capture("copies"), Files.createDirectories(folder).resolve("copies"));
+        for (int node : nodes()) {
+            for (Path directory : Stream.of(machines.data(node), secondDisk(node)).filter(Files::exists).toList()) {
+                Files.writeString(copies.resolve("node" + node).resolve(directory.getFileName()).resolve(NOTES),
+                    notes(directory, begun));
+            }
+        }
+        Layout layout = machines.layout();
+        String shape = (layout.isCombined() ? "combined" : "separate") + (layout.dynamic() ? ", dynamic" : ", static");
+        new ObjectMapper().writeValue(folder.resolve(Truth.FILE).toFile(),
+            new Truth(release, shape, phase, faults, List.copyOf(stopped), List.copyOf(killed)));
+    }
+
+    /** Running {@code collect} itself would take longer than the fault. Like it, this asks the kernel who holds the lock. */
+    private static String notes(Path directory, Instant begun) throws IOException {
+        Path file = directory.resolve(".lock");
+        String inode = Files.exists(file) ? ":" + Files.getAttribute(file, "unix:ino") + " " : "none";
+        String lock = Files.readAllLines(Path.of("/proc/locks")).stream().filter(line -> line.contains(inode)).findFirst()
+            .map(line -> "held by process " + line.split(" +")[4]).orElse("free");
+        return "kraft-audit collect 1\nhost benchmark\ndirectory %s\n at %s\n lock %s\n at %s\n lock %s\n"
+            .formatted(directory, begun, lock, Instant.now().truncatedTo(ChronoUnit.SECONDS), lock);
+    }
+
+    @Override
+    public void close() {
+        clients.close();
+        machines.close();
+        relay.close();
+    }
+}

@@ -1,0 +1,23 @@
+package kraftaudit.audit.drill;
+
+import java.util.List;
+
+/**
+ * What had been done to a cluster when it was captured for the benchmark of causes.
+ *
+ * @param faults  in order; during trouble, the last one still lasts
+ * @param stopped the nodes that were asked to stop at some time, also for routine work
+ * @param killed  the nodes that were killed at some time, also because they hung
+ */
+record Truth(String release, String layout, Phase phase, List<Injected> faults, List<Integer> stopped, List<Integer> killed) {
+    static final String FILE = "truth.json";
+
+    enum Phase { HEALTHY, DURING, AFTER }
+
+    /**
+     * @param kind  the right {@code causeKind}
+     * @param nodes the right {@code causeNodes}; empty if the fault is at no single node
+     */
+    record Injected(String fault, String kind, List<Integer> nodes, String time) {
+    }
+}
