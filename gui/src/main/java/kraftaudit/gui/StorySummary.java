@@ -25,6 +25,7 @@ import kraftaudit.audit.words.IncidentFactSheet;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.text.Entry;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;

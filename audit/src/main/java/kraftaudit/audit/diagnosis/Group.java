@@ -16,6 +16,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Liveness;
@@ -108,16 +109,19 @@ final class Group {
 
     /** What its rules name; else why its nodes are down at the end, or why they were away during its incident. */
     private Blame blame(List<Assessment> all) {
-        List<Blame> named = all.stream().flatMap(one -> one.blame().stream()).toList();
-        if (!named.isEmpty()) {
+        // What is over does not explain what lasts.
+        List<Blame> named = all.stream().filter(one -> one.urgency() != Urgency.OVER || all.get(0).urgency() == Urgency.OVER)
+            .flatMap(one -> one.blame().stream()).toList();
+        if (cluster.isEmpty() || !named.isEmpty()) {
             return Blame.first(named);
         }
+        Histories histories = Histories.of(cluster.get().analysis());
         List<Integer> down = all.stream().filter(one -> one.rootCauses().contains(Liveness.LOST_TAIL))
             .flatMap(one -> one.nodes().stream()).distinct().toList();
-        if (!down.isEmpty() && cluster.isPresent()) {
-            return Histories.of(cluster.get().analysis()).blame(down);
-        }
-        return incident().map(incident -> Blame.of(incident.absences())).orElse(Blame.NONE);
+        Blame own = down.isEmpty() ? incident().map(histories::blame).orElse(Blame.NONE) : histories.blame(down);
+        boolean aboutMessages = all.get(0).urgency() == Urgency.ACT_NOW || all.get(0).urgency() == Urgency.LOST
+            || all.get(0).rootCause() instanceof Assessment.PartOf;
+        return aboutMessages && down.isEmpty() ? histories.election(all.get(0).partitions()).orElse(own) : own;
     }
 
     /** So that the summary alone shows how far the trouble goes: its other nodes, or how often the rule is broken. */

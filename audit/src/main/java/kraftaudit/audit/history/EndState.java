@@ -1,8 +1,11 @@
 package kraftaudit.audit.history;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +16,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.PartitionState;
@@ -23,8 +27,17 @@ import kraftaudit.replay.state.PartitionState;
  * @param orphans   the partitions with a replica on each broker that is not registered; empty if not all brokers are known
  * @param outOfSync how many partitions have a replica outside the ISR
  * @param unchecked the brokers that have stored settings, and no text log to show that their last start accepted them
+ * @param throttled the reassignments that a throttle holds up
  */
-public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int outOfSync, List<Integer> unchecked) {
+public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int outOfSync, List<Integer> unchecked,
+                       Throttled throttled) {
+    /** Kafka's tool for reassignments asks for at least this many bytes a second. */
+    private static final long LOWEST_RATE = 1024;
+
+    /** @param rate the lowest one, in bytes a second */
+    public record Throttled(List<String> partitions, long rate) {
+    }
+
     /** Worked out once for each analysis. */
     public static EndState of(Analysis analysis) {
         return analysis.derived(EndState.class, EndState::examine);
@@ -32,12 +45,13 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
 
     private static EndState examine(Analysis analysis) {
         if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
-            return new EndState(Optional.empty(), 0, List.of());
+            return new EndState(Optional.empty(), 0, List.of(), new Throttled(List.of(), LOWEST_RATE));
         }
         ClusterState end = analysis.end().get();
         Set<Integer> brokers = end.entities(Kind.BROKER).map(Entity::nodeId).collect(Collectors.toSet());
         SortedMap<Integer, List<String>> orphans = new TreeMap<>();
         int outOfSync = 0;
+        Map<String, Long> rates = new LinkedHashMap<>();
         for (Entity topic : end.entities(Kind.TOPIC).toList()) {
             for (Entity partition : end.partitions(topic)) {
                 PartitionState state = end.certain(partition);
@@ -45,6 +59,9 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
                     state.replicas().stream().filter(id -> !brokers.contains(id))
                         .forEach(id -> orphans.computeIfAbsent(id, key -> new ArrayList<>()).add(partition.name()));
                     outOfSync += state.isrCount() >= 0 && state.isrCount() < state.replicaCount() ? 1 : 0;
+                    if (state.isMoving()) {
+                        rate(end, topic, state).ifPresent(rate -> rates.put(partition.name(), rate));
+                    }
                 }
             }
         }
@@ -53,7 +70,18 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
             && analysis.migration().filter(Migration::isBeforeImport).isEmpty();
         List<Integer> unchecked = brokers.stream().filter(id -> hasStoredSettings(end, id) && !showsLastStart(analysis, id))
             .sorted().toList();
-        return new EndState(Optional.of(orphans).filter(any -> knowsBrokers), outOfSync, unchecked);
+        return new EndState(Optional.of(orphans).filter(any -> knowsBrokers), outOfSync, unchecked,
+            new Throttled(List.copyOf(rates.keySet()), rates.values().stream().reduce(LOWEST_RATE, Math::min)));
+    }
+
+    /** The rate at which a new replica may fetch, if that is too low to get anywhere. */
+    private static OptionalLong rate(ClusterState end, Entity topic, PartitionState moving) {
+        if (!end.setting(ConfigResource.topic(topic.name()), "follower.replication.throttled.replicas").isGiven()) {
+            return OptionalLong.empty();
+        }
+        return moving.adding().stream().filter(id -> moving.isrCount() >= 0 && !moving.isr().has(id))
+            .mapToObj(id -> end.setting(ConfigResource.broker(id), "follower.replication.throttled.rate").toString())
+            .filter(text -> text.matches("[0-9]{1,18}")).mapToLong(Long::parseLong).filter(rate -> rate < LOWEST_RATE).min();
     }
 
     /** Kafka itself stores min.insync.replicas for the cluster, and no broker can refuse it. */

@@ -1,22 +1,35 @@
 package kraftaudit.audit.history;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Kind;
 
 /** The history of each node of a cluster, and the terms of its leaders. */
 public final class Histories {
+    private static final String UNCLEAN = "unclean.leader.election.enable";
+
     private final Analysis analysis;
-    private final List<Absence> absences;
-    private final List<Term> terms;
+    private final List<Absence> noticed;
+    private final Absences absences;
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
-        absences = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
-        terms = analysis.cluster().main().map(main -> Term.of(analysis.cluster(), main)).orElse(List.of());
+        noticed = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
+        absences = Absences.of(analysis.cluster(), analysis.textLogs());
     }
 
     /** Worked out once for each analysis. */
@@ -25,16 +38,49 @@ public final class Histories {
     }
 
     public NodeHistory node(int id) {
-        return NodeHistory.of(id, absences, analysis.replicas().states(), analysis.textLogs());
+        return NodeHistory.of(id, noticed, absences, analysis.replicas().states(), analysis.textLogs());
     }
 
     /** Those of the main branch. */
     public List<Term> terms() {
-        return terms;
+        return absences.terms();
     }
 
-    /** Why some nodes are down at the end. */
+    /** The leaders that froze or were cut off, unless an incident has that already. */
+    public List<Absence> lostLeads() {
+        Set<Term> told = noticed.stream().flatMap(absence -> absence.lostTerm().stream()).collect(Collectors.toSet());
+        return absences.lostLeads().stream().filter(absence -> !told.contains(absence.lostTerm().orElseThrow())).toList();
+    }
+
+    /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */
     public Blame blame(List<Integer> ids) {
-        return Blame.first(ids.stream().map(id -> node(id).blame()).toList());
+        List<NodeHistory> all = ids.stream().map(this::node).toList();
+        List<NodeHistory> gone = all.stream().filter(node -> node.liveness() != Liveness.WAITING).toList();
+        return Blame.worst((gone.isEmpty() ? all : gone).stream().map(NodeHistory::blame).toList());
+    }
+
+    /**
+     * Who is to blame for an unclean election of some partitions. Empty if they had none, or a setting allows it, so that Kafka
+     * only followed the failure of a broker.
+     */
+    public Optional<Blame> election(List<String> partitions) {
+        List<Entity> elected = analysis.health().episodes().stream()
+            .filter(episode -> episode.type() == Episode.Type.UNCLEAN_ELECTION).flatMap(episode -> episode.partition().stream())
+            .filter(partition -> partitions.contains(partition.name())).toList();
+        boolean everStored = analysis.journal().changes().stream().anyMatch(change -> change.has(UNCLEAN))
+            || analysis.end().stream().flatMap(end -> end.entities(Kind.CONFIG)).anyMatch(config -> config.value(UNCLEAN)
+                .isGiven());
+        List<ServerSettings> controllers = analysis.settings().values().stream().filter(ServerSettings::isController).toList();
+        if (elected.isEmpty() || everStored
+            || controllers.stream().anyMatch(file -> file.value(UNCLEAN).filter("true"::equalsIgnoreCase).isPresent())) {
+            return Optional.empty();
+        }
+        return Optional.of(controllers.isEmpty() ? Blame.NONE : new Blame(CauseKind.ADMIN_ACTION, List.of()));
+    }
+
+    /** What keeps an incident going, or else what it was about. */
+    public Blame blame(Incident incident) {
+        List<Integer> away = incident.absences().stream().filter(Absence::lasts).map(Absence::node).distinct().toList();
+        return away.isEmpty() ? Blame.of(incident.absences()) : blame(away);
     }
 }

@@ -15,21 +15,26 @@ import kraftaudit.audit.diagnosis.Nodes;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.health.Health;
+import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 
-/** H11 and H12: what has to be true at the end, whatever led there. */
+/** H11, H12 and part of H06: what has to be true at the end, whatever led there. */
 final class EndRules {
+    private static final long OUTLIVED_MS = 5_000;
+
     private EndRules() {
     }
 
@@ -60,6 +65,24 @@ final class EndRules {
         });
     }
 
+    /** A reassignment that has only just begun is stuck too, if its throttle lets nothing through. */
+    static void throttles(ClusterInput input, Verdict verdict) {
+        Analysis analysis = input.analysis();
+        EndState.Throttled throttled = EndState.of(analysis).throttled();
+        if (throttled.partitions().isEmpty()) {
+            return;
+        }
+        String found = "the reassignment of " + Names.some(throttled.partitions().stream()) + " is throttled to "
+            + Names.count(throttled.rate(), "byte") + " a second";
+        List<Object> stuck = analysis.unplanned().stream().filter(incident -> incident.type() == Incident.Type.STUCK_REASSIGNMENT)
+            .map(Object.class::cast).toList();
+        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
+            Assessment.of(Urgency.AT_RISK, throttled, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
+                .affecting(throttled.partitions()).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of()))
+                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat kafka-reassign-partitions.sh --execute with "
+                    + "--additional and a higher --throttle."))));
+    }
+
     static void nodesAnswer(ClusterInput input, Verdict verdict) {
         Analysis analysis = input.analysis();
         verdict.otherwise("needs the text logs of several nodes");
@@ -69,24 +92,76 @@ final class EndRules {
         for (int id : Nodes.of(analysis).all()) {
             verdict.examined();
             NodeHistory node = Histories.of(analysis).node(id);
-            // Other rules report a node that the metadata log or its own files show to be down.
-            if (!node.liveness().mayBeDown() && node.absences().stream().noneMatch(Absence::lasts)) {
+            if (isLeftStopped(analysis, node)) {
+                reportStopped(node, verdict);
+                continue;
+            }
+            // Other rules report a node that the metadata log shows to be away, and a quorum without a leader.
+            boolean reported = node.absences().stream().anyMatch(Absence::lasts) || Nodes.of(analysis).quorum().hasNoLeader();
+            Optional<Absence> last = node.last().filter(absence -> !node.disk().isShown() && (absence.isUnheard()
+                || absence.cause() == CauseKind.KILLED && (absence.calls().isPresent() || isOutlived(analysis, absence))));
+            if (!reported && last.isPresent()) {
+                reportAway(node, last.get(), verdict);
+            } else if (!node.liveness().mayBeDown() && node.absences().stream().noneMatch(Absence::lasts)) {
                 node.unanswered().ifPresent(silence -> reportUnanswered(node, silence, verdict));
             }
         }
+    }
+
+    /** The metadata log takes a recent shutdown for part of a restart. But {@code collect} found only this node stopped. */
+    private static boolean isLeftStopped(Analysis analysis, NodeHistory node) {
+        Nodes nodes = Nodes.of(analysis);
+        boolean inIncident = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream())
+            .anyMatch(absence -> absence.node() == node.id() && absence.lasts());
+        return !inIncident && node.liveness().isKnownDown() && !nodes.quorum().hasNoLeader()
+            && node.last().filter(absence -> absence.cause() == CauseKind.STOPPED && absence.failedStarts().isEmpty()
+                && absence.ending().isPresent() && isOutlived(analysis, absence)).isPresent()
+            && nodes.all().stream().anyMatch(id -> analysis.replicas().states().signs(id)
+                .filter(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING)).isPresent());
+    }
+
+    private static void reportStopped(NodeHistory node, Verdict verdict) {
+        List<Integer> ids = List.of(node.id());
+        long time = node.last().orElseThrow().from();
+        String found = "node " + node.id() + " was shut down at " + TimeWords.second(time)
+            + ", and is still down while others run";
+        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
+            Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, node.blame().kind()), IncidentWords.sentence(found)).about(ids)
+                .blaming(node.blame()).at(time).because(AbsenceWords.disk(node).stream().toList()).needs(Action.start(ids))));
+    }
+
+    /** Nodes that are stopped to be copied end together. */
+    private static boolean isOutlived(Analysis analysis, Absence absence) {
+        return analysis.last().timestamp() - absence.from() > OUTLIVED_MS;
+    }
+
+    private static void reportAway(NodeHistory node, Absence absence, Verdict verdict) {
+        List<Integer> ids = List.of(node.id());
+        String found = AbsenceWords.clauses(List.of(absence)).get(0) + ", and has not followed the metadata log since "
+            + TimeWords.second(absence.from());
+        Action next = absence.isUnheard() ? Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()))
+            : node.liveness().isKnownDown() ? Action.start(ids) : askWhetherRunning(node);
+        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
+            Assessment.of(Urgency.DOWN, List.of(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
+                .blaming(node.blame())
+                .at(absence.from()).because(AbsenceWords.evidence(absence).stream().toList()).needs(next)));
+    }
+
+    private static Action askWhetherRunning(NodeHistory node) {
+        return Action.of(Action.Type.CHECK, List.of(node.id()),
+            "See whether Kafka is running. If it is not, repeat the audit with "
+            + "--stopped=" + node.id() + " to learn whether a start is safe.");
     }
 
     private static void reportUnanswered(NodeHistory node, Unanswered silence, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         String found = "node " + node.id() + " is down or cut off: its text log ends at " + LogWords.time(silence.since())
             + " without a shutdown, and " + Names.nodes("node", silence.callers()) + " cannot reach it since";
-        String disk = node.disk() != CauseKind.DISK_RESTORED ? "" : " Its log directory is older than its last process, so its "
-            + "disk was restored from a snapshot, unless the copy is old.";
+        String disk = AbsenceWords.disk(node).map(sentence -> " " + sentence).orElse("");
         Assessment assessment = Assessment.of(Urgency.DOWN, silence, IncidentWords.sentence(found) + disk).about(ids)
             .blaming(node.blame()).at(silence.since().millis()).shownBy(List.of(silence.line().toString()))
             .because("See " + silence.line() + ".")
-            .needs(Action.of(Action.Type.CHECK, ids, "See whether Kafka is running. If it is not, repeat the audit with "
-                + "--stopped=" + node.id() + " to learn whether a start is safe."));
+            .needs(askWhetherRunning(node));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));
     }
 }

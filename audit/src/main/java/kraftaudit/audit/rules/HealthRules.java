@@ -4,11 +4,14 @@ import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Rule;
@@ -17,6 +20,8 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.CaptureHistory;
@@ -24,6 +29,8 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -55,7 +62,9 @@ final class HealthRules {
         new Rule("H11", "Every replica is on a registered broker", IRREGULAR, Set.of(), List.of(),
             (Check.OnCluster) EndRules::replicasOnBrokers),
         new Rule("H12", "Every node answers the others at the end", IRREGULAR, Set.of(), List.of(),
-            (Check.OnCluster) EndRules::nodesAnswer));
+            (Check.OnCluster) EndRules::nodesAnswer),
+        new Rule("H13", "The active controller neither freezes nor is cut off", NOTE, Set.of(), List.of(),
+            (Check.OnCluster) HealthRules::leadersStay));
 
     private HealthRules() {
     }
@@ -71,6 +80,9 @@ final class HealthRules {
                     verdict.broken(lasts ? lasting : severity, where(input.cluster(), episodes.get(0).from()), "", "",
                         words(incident, episodes.get(0), lasts), assess(input, incident, episodes.get(0)));
                 }
+            }
+            if (id.equals("H06")) {
+                EndRules.throttles(input, verdict);
             }
             cover(analysis, id.equals("H01"), verdict);
         });
@@ -93,6 +105,23 @@ final class HealthRules {
             }
         }
         cover(input.analysis(), false, verdict);
+    }
+
+    private static void leadersStay(ClusterInput input, Verdict verdict) {
+        verdict.otherwise("needs the text logs of the controllers");
+        if (input.textLogs().nodes().isEmpty()) {
+            return;
+        }
+        Histories histories = Histories.of(input.analysis());
+        verdict.examined(histories.terms().size());
+        Map<CauseKind, List<Absence>> byCause = histories.lostLeads().stream()
+            .collect(Collectors.groupingBy(Absence::cause, TreeMap::new, Collectors.toList()));
+        for (List<Absence> same : byCause.values()) {
+            Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(same.get(0).from()),
+                Optional.empty(), false);
+            verdict.broken(NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(same)),
+                List.of(RepeatedTrouble.ofLeaders(same)));
+        }
     }
 
     private static String words(Incident incident, Episode first, boolean lasts) {

@@ -1,6 +1,8 @@
 package kraftaudit.audit.rules;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -13,6 +15,8 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -58,8 +62,19 @@ final class IncidentAssessments {
         List<String> partitions = incident.episodes().stream()
             .filter(episode -> episode.lasts() || !incident.lasts()).flatMap(episode -> episode.partition().stream())
             .distinct().map(Entity::name).toList();
-        return Assessment.of(urgency(), incident, summary()).at(incident.from().timestamp()).about(nodes)
+        Assessment whole = Assessment.of(urgency(), incident, summary()).at(incident.from().timestamp()).about(nodes)
             .affecting(partitions).because(why()).needs(actions());
+        List<Object> same = ofOwnBrokers();
+        return same.isEmpty() ? whole : whole.joining(same).as(Assessment.Role.DETAIL);
+    }
+
+    /** A node that is both broker and voter is missed twice. */
+    private List<Object> ofOwnBrokers() {
+        List<Integer> voters = incident.nodes(Episode.Type.VOTER_DOWN);
+        return analysis.unplanned().stream().filter(other -> other != incident && !voters.isEmpty())
+            .filter(other -> nodes(other.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).toList())
+                .containsAll(voters))
+            .map(Object.class::cast).toList();
     }
 
     private String summary() {
@@ -124,9 +139,10 @@ final class IncidentAssessments {
         if (!reach.isEmpty()) {
             why.add(String.join(" ", reach));
         }
-        incident.absences().stream().filter(absence -> absence.cause() == CauseKind.KILLED)
-            .flatMap(absence -> absence.ending().stream()).findFirst().ifPresent(ending -> why.add("The process has no shutdown "
-                + "and no error after " + ending.line() + ". A power loss looks the same as a kill."));
+        incident.absences().stream().sorted(Comparator.comparing(absence -> !absence.lasts()))
+            .flatMap(absence -> AbsenceWords.evidence(absence).stream()).findFirst().ifPresent(why::add);
+        incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
+            .flatMap(node -> AbsenceWords.disk(node).stream()).distinct().forEach(why::add);
         boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
         if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
@@ -187,7 +203,13 @@ final class IncidentAssessments {
     }
 
     private void findCauses(List<Action> actions, List<Integer> failed) {
-        Set<Integer> stated = explained.get();
+        Set<Integer> stated = new HashSet<>(explained.get());
+        for (Absence absence : incident.absences()) {
+            if (absence.lasts() && absence.isUnheard()) {
+                add(actions, Type.CHECK, List.of(absence.node()), AbsenceWords.advice(absence.cause()));
+                stated.add(absence.node());
+            }
+        }
         Set<Integer> read = logs.nodes().stream().flatMap(log -> log.nodeId().stream().boxed()).collect(Collectors.toSet());
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log for the reason why it stopped, and fix that first.");

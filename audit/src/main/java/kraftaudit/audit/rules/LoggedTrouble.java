@@ -20,6 +20,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
@@ -32,7 +33,6 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
@@ -44,6 +44,9 @@ final class LoggedTrouble {
     private static final Set<String> FILE_RULES = Set.of("I02", "R05");
     private static final String UNCONFIRMED = "The metadata log shows no crash and no unclean election that would explain it. "
         + "A text log alone proves no loss, because a client can forge its lines.";
+
+    /** How long brokers take to apply a record. */
+    private static final long APPLIED_WITHIN_MS = 1_000;
 
     private final ClusterInput input;
     private final Nodes nodes;
@@ -68,6 +71,7 @@ final class LoggedTrouble {
             return;
         }
         verdict.examined(logs.size());
+        ChangedAddresses.check(input, verdict);
         LoggedTrouble rule = new LoggedTrouble(input);
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());
         for (LogTrouble trouble : LogTrouble.of(input.textLogs())) {
@@ -107,7 +111,8 @@ final class LoggedTrouble {
         }
         Optional<Urgency> urgency = urgency(trouble, outdated);
         List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
-        if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)) {
+        if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)
+            && !sameEvent.happenedWhileAway(trouble)) {
             broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(stated(trouble, Urgency.UNCERTAIN,
                 sort(trouble, Urgency.UNCERTAIN))).because(LogWords.MAY_BE_FORGED)).stream().toList());
             return;
@@ -125,12 +130,14 @@ final class LoggedTrouble {
     private Optional<Urgency> urgency(LogTrouble trouble, boolean outdated) {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
-            case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
-            case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
+            case BLOCKED -> Optional.of(hasNewCredential(trouble) ? Urgency.OVER : outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
+            case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble)
+                && !hasNewCredential(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || LogWords.isRestarted(trouble) ? Urgency.OVER : Urgency.UNCERTAIN);
             case SURVIVED -> lasts(trouble) ? Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN
                     : Urgency.AT_RISK)
-                : Optional.of(Urgency.OVER).filter(over -> !sameEvent.rootCauses(trouble, over).isEmpty());
+                : Optional.of(Urgency.OVER).filter(over -> !sameEvent.rootCauses(trouble, over).isEmpty()
+                    || isLoneStandstill(trouble));
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
             case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN);
@@ -149,6 +156,28 @@ final class LoggedTrouble {
     private static boolean lasts(LogTrouble trouble) {
         return trouble.node().current().filter(process -> process.ending().isEmpty()).filter(process -> trouble.events().stream()
             .anyMatch(event -> LASTING.stream().anyMatch(event::is) && event.last().compareTo(process.first()) >= 0)).isPresent();
+    }
+
+    /** A controller that only follows is missed by nobody when it stands still. */
+    private boolean isLoneStandstill(LogTrouble trouble) {
+        Histories histories = Histories.of(input.analysis());
+        return trouble.events().get(0).is("STOOD_STILL") && trouble.node().nodeId().stream().anyMatch(id ->
+            Stream.concat(histories.node(id).absences().stream(), histories.lostLeads().stream())
+                .noneMatch(absence -> absence.node() == id && absence.cause() == CauseKind.FROZEN));
+    }
+
+    /** Whether logins failed until somebody stored a credential, and not since. */
+    private boolean hasNewCredential(LogTrouble trouble) {
+        if (!trouble.events().stream().allMatch(event -> event.kind().endsWith("LOGIN_FAILED") && event.last().utc()
+            .isPresent())) {
+            return false;
+        }
+        long last = trouble.events().stream().mapToLong(event -> event.last().millis()).max().orElseThrow();
+        return input.analysis().journal().changes().stream().filter(change -> change.entity()
+            .kind() == kraftaudit.replay.state.Kind.USER)
+            .reduce((earlier, later) -> later).filter(change -> change.action() != kraftaudit.replay.state.Action.DELETED)
+            .filter(change -> change.at().timestamp() > last - APPLIED_WITHIN_MS
+                && trouble.node().last().millis() > last + APPLIED_WITHIN_MS).isPresent();
     }
 
     /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
@@ -182,7 +211,7 @@ final class LoggedTrouble {
             && (shared.isEmpty() || trouble.kind() != Kind.SURVIVED) && !sameEvent.isExplainedByFiles(trouble);
         Assessment assessment = stated(trouble, urgency, new Assessment.Joined(roots)).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
         if (!sameEvent.isExplainedByFiles(trouble)) {
-            assessment = assessment.blaming(new Blame(CauseKind.of(cause(trouble)), assessment.nodes()));
+            assessment = assessment.blaming(trouble.blame());
         }
         if (trouble.kind() == Kind.TAILS_CUT) {
             return assessment.affecting(trouble.events().stream().flatMap(event -> event.field(Field.PARTITION).stream())

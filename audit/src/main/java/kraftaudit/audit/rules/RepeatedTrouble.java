@@ -13,6 +13,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
@@ -60,18 +61,29 @@ final class RepeatedTrouble {
         return Optional.of(new Pattern(blame.kind(), ofLeader ? List.of() : blame.nodes()));
     }
 
+    /** Leaders that lost the lead for one cause, and are in no incident. */
+    static Assessment ofLeaders(List<Absence> absences) {
+        return assess(new Pattern(absences.get(0).cause(), List.of()), absences, absences.size(), absences)
+            .because(AbsenceWords.evidence(absences.get(0)).stream().toList());
+    }
+
     private static Assessment assess(Pattern pattern, List<Incident> incidents) {
         List<Absence> absences = incidents.stream().flatMap(incident -> incident.absences().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
-        long first = absences.get(0).from();
+        return assess(pattern, absences, pattern.nodes().size() > 1 ? incidents.size() : absences.size(),
+            new Assessment.Joined(List.copyOf(incidents)));
+    }
+
+    private static Assessment assess(Pattern pattern, List<Absence> absences, int times, Object rootCause) {
         String who = pattern.nodes().isEmpty() ? "the active controller" : Names.nodes("node", pattern.nodes());
-        int times = pattern.nodes().size() > 1 ? incidents.size() : absences.size();
         String summary = who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(absences) + ".";
         Blame blame = Blame.of(absences);
-        Assessment assessment = Assessment.of(Urgency.OVER, new Assessment.Joined(List.copyOf(incidents)),
-            English.sentences(List.of(summary))).as(Assessment.Role.CAUSE).at(first).about(blame.nodes()).blaming(blame)
-            .needs(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), advice(pattern.cause())));
-        return pattern.nodes().isEmpty() ? assessment.because("Each time, the quorum elected another leader.") : assessment;
+        Assessment assessment = Assessment.of(Urgency.OVER, rootCause, English.sentences(List.of(summary)))
+            .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
+            .needs(times == 1 ? List.of()
+                : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
+        return pattern.nodes().isEmpty()
+            ? assessment.because((times == 1 ? "The" : "Each time, the") + " quorum elected another leader.") : assessment;
     }
 
     private static String verb(Pattern pattern) {
@@ -80,6 +92,7 @@ final class RepeatedTrouble {
             case KILLED -> was + " killed";
             case FROZEN -> "froze";
             case CUT_OFF -> was + " cut off";
+            case SLOW_NETWORK -> "reached the controllers too slowly";
             case OUT_OF_MEMORY -> "ran out of memory";
             default -> "froze or " + was + " cut off";
         };
@@ -92,7 +105,7 @@ final class RepeatedTrouble {
         }
         String shortest = TimeWords.lasted(known[0]);
         String longest = TimeWords.lasted(known[known.length - 1]);
-        return ", for " + (shortest.equals(longest) ? longest : shortest + " to " + longest) + " each";
+        return ", for " + (shortest.equals(longest) ? longest : shortest + " to " + longest) + (known.length > 1 ? " each" : "");
     }
 
     private static String list(List<Absence> absences) {
@@ -106,15 +119,5 @@ final class RepeatedTrouble {
             items.add(absences.size() - LISTED + " more");
         }
         return English.and(items);
-    }
-
-    private static String advice(CauseKind cause) {
-        return switch (cause) {
-            case KILLED -> "Find out what killed Kafka at those times: the kernel's OOM killer, a liveness probe or a reboot.";
-            case FROZEN -> "Look at the host, the garbage collector and the disk at those times.";
-            case CUT_OFF -> "Look at the network between this node and the controllers at those times.";
-            case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
-            default -> "Look at the host, the garbage collector, the disk and the network at those times.";
-        };
     }
 }

@@ -73,6 +73,12 @@ final class SameEvent {
         return roots.stream().distinct().toList();
     }
 
+    /** Whether its starts failed while the metadata log shows the node away, be it for planned work. */
+    boolean happenedWhileAway(LogTrouble trouble) {
+        return analysis.incidents().stream().flatMap(incident -> incident.absences().stream())
+            .anyMatch(absence -> !Collections.disjoint(absence.failedStarts(), trouble.endings()));
+    }
+
     /** Whether a rule has found the cause in the node's files, and knows the repair better than the catalogue. */
     boolean hasRepair(LogTrouble trouble) {
         return problems(trouble).stream().anyMatch(problem -> !problem.actions().isEmpty());
@@ -137,8 +143,9 @@ final class SameEvent {
             return List.of();
         }
         if (!isVague(trouble)) {
-            return on(node, trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule).stream()
-                .flatMap(rule -> ON_SETTINGS.contains(rule) ? ON_SETTINGS.stream() : Stream.of(rule))
+            Optional<String> named = trouble.cause().flatMap(LogEvent::known).flatMap(KnownMessage::rule);
+            boolean onSettings = named.filter(ON_SETTINGS::contains).isPresent() || trouble.blame().kind() == CauseKind.SETTING;
+            return on(node, Stream.concat(named.stream(), onSettings ? ON_SETTINGS.stream() : Stream.empty()).distinct()
                 .flatMap(rule -> start.of(rule).stream()));
         }
         List<Problem> obstacles = StartRules.ROWS.stream().flatMap(rule -> start.of(rule.id()).stream())

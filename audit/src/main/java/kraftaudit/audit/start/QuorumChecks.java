@@ -133,8 +133,9 @@ final class QuorumChecks {
         if (node.changing() && node.phase() == Broker.Phase.ONLINE || QuorumSigns.atEnd(analysis).isTooSlow()) {
             return true;
         }
-        Set<String> registered = analysis.end().stream().flatMap(end -> end.entities(Kind.CONTROLLER))
-            .map(controller -> controller.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
+        Set<String> registered = analysis.end().stream().flatMap(end -> Stream.of(Kind.CONTROLLER, Kind.BROKER)
+            .flatMap(end::entities))
+            .map(registration -> registration.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
         return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
             .filter(process -> process.incarnations().stream().anyMatch(registered::contains))
             .anyMatch(process -> process.settings().map(QuorumChecks::controllers).equals(Optional.of(controllers(settings))));

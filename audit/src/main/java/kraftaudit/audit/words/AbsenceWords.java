@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeHistory;
 
 /** Why nodes were away. Clauses have no full stop. */
-final class AbsenceWords {
+public final class AbsenceWords {
     private AbsenceWords() {
     }
 
@@ -21,11 +24,53 @@ final class AbsenceWords {
     }
 
     /** A clause for each cause, in the order in which they first occur. */
-    static List<String> clauses(List<Absence> absences) {
+    public static List<String> clauses(List<Absence> absences) {
         Map<String, List<Absence>> alike = new LinkedHashMap<>();
         absences.forEach(absence -> predicate(absence)
             .ifPresent(words -> alike.computeIfAbsent(words, key -> new ArrayList<>()).add(absence)));
         return alike.entrySet().stream().map(same -> clause(same.getValue(), same.getKey())).toList();
+    }
+
+    /** A sentence on how we know the cause, unless a line of the text log states it. */
+    public static Optional<String> evidence(Absence absence) {
+        Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
+        return switch (absence.cause()) {
+            case KILLED -> Optional.of(absence.ending().map(ending -> "The process has no shutdown and no error after "
+                + ending.line())
+                .orElse("Its text log ends without a shutdown or an error, and " + calls
+                    .map(line -> "other nodes cannot connect since (" + line + ")").orElse("the process is gone"))
+                + ". A power loss looks the same as a kill.");
+            case FROZEN -> Optional.of(absence.lasts() ? "The process exists, and has logged and fetched nothing since."
+                : "It logged no failed heartbeat until it was back.").filter(any -> absence.reported().isEmpty());
+            case CUT_OFF -> calls.map(line -> "It kept running while its calls failed, and the other nodes reached each other ("
+                + line + ").");
+            case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their calls timed out ("
+                + line + ").");
+            default -> Optional.empty();
+        };
+    }
+
+    /** A sentence on what happened to the disk of a node, if its files are not those that it left. */
+    public static Optional<String> disk(NodeHistory node) {
+        return switch (node.disk()) {
+            case DISK_REPLACED -> Optional.of("Node " + node.id() + " has a new, empty disk.");
+            case DISK_RESTORED -> Optional.of("The log directory of node " + node.id()
+                + " is older than its last process, so its "
+                + "disk was restored from a snapshot, unless the copy is old.");
+            default -> Optional.empty();
+        };
+    }
+
+    /** What to do about a cause, so that it ends and does not come back. */
+    public static String advice(CauseKind cause) {
+        return switch (cause) {
+            case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
+            case FROZEN -> "Look at the host, the garbage collector and the disk.";
+            case CUT_OFF -> "Look at the network between this node and the controllers.";
+            case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
+            case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
+            default -> "Look at the host, the garbage collector, the disk and the network.";
+        };
     }
 
     private static String clause(List<Absence> same, String predicate) {
@@ -41,7 +86,7 @@ final class AbsenceWords {
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");
         }
-        if (!absence.isStall()) {
+        if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();
         }
         String led = absence.lostTerm().isPresent() ? " while it led the quorum" : "";
@@ -49,7 +94,8 @@ final class AbsenceWords {
         String length = frozen.isPresent() ? " for " + TimeWords.lasted(frozen.getAsLong()) : "";
         return switch (absence.cause()) {
             case FROZEN -> Optional.of("froze" + length + led);
-            case CUT_OFF -> Optional.of("was cut off from the controllers");
+            case CUT_OFF -> Optional.of(led.isEmpty() ? "was cut off from the controllers" : "was cut off" + led);
+            case SLOW_NETWORK -> Optional.of("reached the controllers too slowly");
             case OUT_OF_MEMORY -> Optional.of("ran out of memory and stalled" + led);
             default -> Optional.of("froze or was cut off" + led).filter(any -> !led.isEmpty());
         };

@@ -42,7 +42,8 @@ public final class IncidentWords {
                 restarts(incident).stream().toList()).flatMap(List::stream).collect(Collectors.joining(", and "));
             case ELECTION_STORM -> "the quorum had " + first.amount() + " elections in "
                 + TimeWords.lasted(incident.milliseconds());
-            case VOTERS_BEHIND -> voters(incident);
+            case VOTERS_BEHIND -> Stream.concat(clauses(incident, Stream.empty()).stream(), Stream.of(voters(incident)))
+                .collect(Collectors.joining(", and "));
             case REPLICAS_OUT_OF_SYNC -> outOfSync(incident);
             case STUCK_REASSIGNMENT -> stuck(incident);
             case UNEXPLAINED_RESTART -> unexplained(incident);

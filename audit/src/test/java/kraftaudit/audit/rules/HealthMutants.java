@@ -1,6 +1,7 @@
 package kraftaudit.audit.rules;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import kraftaudit.audit.WrittenCapture;
@@ -57,7 +58,8 @@ final class HealthMutants {
         new Mutant("H10", "the disk is full", logging(STARTED), logging(STARTED + DISK_FULL)),
         mutant("H11", "a broker is removed with its replica", "shutdown 13 epoch 8; unregister 13 epoch 8",
             "shutdown 11 epoch 6 + " + HANDS_OVER + "unregister 11 epoch 6"),
-        new Mutant("H12", "a controller stops answering", calling("21:25:23"), calling("21:25:50")));
+        new Mutant("H12", "a controller stops answering", calling("21:25:23"), calling("21:25:50")),
+        new Mutant("H13", "a leader resigns long after it was replaced", resigningAfter(4), resigningAfter(16)));
 
     private HealthMutants() {
     }
@@ -94,6 +96,26 @@ final class HealthMutants {
             Control.leaderChange(1, List.of(1, 2, 3), List.of(1, 2)));
         return WrittenCapture.of(WrittenCapture.appended(WrittenCapture.node(log, 1, 1), elected).quorumState(1, 2)
             .leaderEpochs(List.of(new long[] {1, 0}, new long[] {2, log.endOffset()})));
+    }
+
+    /** Node 2 takes over 3 seconds after the last record of node 1, which notices that some seconds after that record. */
+    private static WrittenCapture resigningAfter(int seconds) {
+        WrittenLog log = WrittenLog.of(RUNNING);
+        long last = WrittenLog.START + 1000 * (log.endOffset() - 1);
+        byte[] elected = Batches.control(log.endOffset(), 2, last + 3000, Control.leaderChange(2, List.of(1, 2, 3),
+            List.of(2, 3)));
+        String lines = line(last, "[RaftManager id=1] Registered the listener") + line(last, "Kafka version: 3.9.1")
+            + line(last, "Kafka startTimeMs: " + last)
+            + line(last + 1000L * seconds, "[RaftManager id=1] Completed transition to ResignedState(localId=1, epoch=1) from "
+                + "Leader(localReplicaKey=ReplicaKey(id=1), epoch=1, epochStartOffset=0)");
+        return WrittenCapture.of(WrittenCapture.appended(WrittenCapture.node(log, 1, 1), elected).quorumState(2, 2)
+            .leaderEpochs(List.of(new long[] {1, 0}, new long[] {2, log.endOffset()}))
+            .file("server.log", lines.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String line(long time, String text) {
+        return "[" + Instant.ofEpochMilli(time).toString().replace('T', ' ').replace("Z", ",000") + "] INFO " + text
+            + " (kafka.Kafka)\n";
     }
 
     private static WrittenCapture voterBehindBy(int seconds) {

@@ -16,14 +16,22 @@ import kraftaudit.reader.identity.ServerSettings;
  * @param offsets   the offsets from UTC that its clock had, in order
  * @param processes in the order of their starts
  * @param events    by their first time; without those whose role is {@link Role#LIFE}
+ * @param failedCalls its latest calls to other nodes that failed, by their first time
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
-    List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events) {
+    List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls) {
     public NodeLog {
         files = List.copyOf(files);
         offsets = List.copyOf(offsets);
         processes = List.copyOf(processes);
         events = List.copyOf(events);
+        failedCalls = List.copyOf(failedCalls);
+    }
+
+    /** A log without failed calls. */
+    public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
+        List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events) {
+        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, List.of());
     }
 
     /** What shows the time zone of a node's lines. */

@@ -18,7 +18,6 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Absences;
-import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -68,10 +67,10 @@ public final class Incidents {
     /** The same, with what the text logs of the cluster's nodes say about them. */
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
-        List<Term> terms = history.main().map(main -> Term.of(history, main)).orElse(List.of());
-        Notices notices = new Notices(new Absences(terms, logs));
+        Absences absences = Absences.of(history, logs);
+        Notices notices = new Notices(absences);
         Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
-            new Intent(history, quorum, terms, notices));
+            new Intent(history, quorum, absences.terms(), notices));
         incidents.brokersAndPartitions(health);
         quorum.forEach(incidents::ofQuorum);
         return incidents.ranked();

@@ -17,6 +17,8 @@ final class Life {
     static final String DIRECTORY_LOCKED = "DIRECTORY_LOCKED";
     static final String GC_PAUSE = "GC_PAUSE";
     static final String OOM_KILLED = "OOM_KILLED";
+    static final String REQUEST_TIMED_OUT = "REQUEST_TIMED_OUT";
+    static final String NODE_UNREACHABLE = "NODE_UNREACHABLE";
     static final String ELECTION = "ELECTION";
     static final String FOUND_LEADER = "FOUND_LEADER";
 

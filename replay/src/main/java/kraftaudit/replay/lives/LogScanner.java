@@ -134,10 +134,11 @@ public final class LogScanner {
         }
         if (message == null && !warning) {
             Optional<String> cut = finder.tails.cut(text, from);
-            message = finder.watermarks.warning(text, from).or(() -> cut).map(same -> catalogue.message(same, 0, true))
-                .orElse(null);
+            message = finder.watermarks.warning(text, from).or(() -> cut).or(() -> Standstills.of(text, from))
+                .map(same -> catalogue.message(same, 0, true)).orElse(null);
         }
         Run run = runOf(Context.node(text, contextEnd), message);
+        run.spells.accept(text, from, stamp, entry.line(), message);
         message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.text.Entry;
+import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
@@ -105,8 +106,10 @@ public final class NodeLogs {
         }
         List<ZoneOffset> offsets = Stream.concat(marks.stream(), events.stream().map(Mark.Event::new))
             .flatMap(mark -> mark.time().offset().stream()).distinct().toList();
+        List<FailedCalls> calls = runs.stream().flatMap(run -> run.spells.calls(run.line.file(), stamp -> clock.time(run, stamp)))
+            .sorted(Comparator.comparing(FailedCalls::first)).toList();
         return new NodeLog(nodeId, Optional.of(owner.cluster()).filter(id -> !id.isEmpty()),
-            runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events);
+            runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls);
     }
 
     private static List<Mark> marks(Run run, NodeClock clock) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.LogEvent;
 
 /**
@@ -13,11 +14,29 @@ import kraftaudit.replay.cluster.LogEvent;
  * @param ending       how the process that was serving ended
  * @param failedStarts the starts that failed while it was away
  * @param reported     the line that shows the cause, if the process went on
+ * @param calls        the failed calls from or to the node that show the cause
  */
 public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, Optional<Ending> ending, List<Ending> failedStarts,
-                      Optional<LogEvent> reported) {
+                      Optional<LogEvent> reported, Optional<FailedCalls> calls) {
     public Absence {
         failedStarts = List.copyOf(failedStarts);
+    }
+
+    static Absence unexplained(Notice notice, Optional<Term> lostTerm) {
+        return new Absence(notice, CauseKind.NOT_SHOWN, lostTerm, Optional.empty(), List.of(), Optional.empty(),
+            Optional.empty());
+    }
+
+    Absence as(CauseKind kind) {
+        return new Absence(notice, kind, lostTerm, ending, failedStarts, reported, calls);
+    }
+
+    Absence reportedAs(CauseKind kind, LogEvent event) {
+        return new Absence(notice, kind, lostTerm, ending, failedStarts, Optional.of(event), calls);
+    }
+
+    Absence shownAs(CauseKind kind, FailedCalls failed) {
+        return new Absence(notice, kind, lostTerm, ending, failedStarts, reported, Optional.of(failed));
     }
 
     public int node() {
@@ -29,7 +48,12 @@ public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, O
     }
 
     public boolean isStall() {
-        return notice.type() == Notice.Type.STALL;
+        return notice.type() == Notice.Type.STALL || notice.type() == Notice.Type.LOST_LEAD;
+    }
+
+    /** Whether its process is known to have gone on. */
+    public boolean isUnheard() {
+        return cause == CauseKind.FROZEN || cause == CauseKind.CUT_OFF || cause == CauseKind.SLOW_NETWORK;
     }
 
     /** When it began. A leader was away from its last record on, and other nodes are only missed some seconds late. */
@@ -39,7 +63,7 @@ public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, O
 
     /** For how many milliseconds a leader stood still; empty unless both ends of that time are known. */
     public OptionalLong frozenFor() {
-        Optional<LogEvent> awake = reported.filter(event -> event.is(Absences.LOST_LEAD));
+        Optional<LogEvent> awake = reported.filter(event -> event.is(Stalls.LOST_LEAD));
         return awake.isPresent() ? OptionalLong.of(awake.get().first().millis() - from()) : OptionalLong.empty();
     }
 

@@ -1,61 +1,110 @@
 package kraftaudit.replay.nodes;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
-import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.state.Origin;
 
 /** Explains what the metadata log noticed with the terms of the leaders and the nodes' own text logs. */
 public final class Absences {
     /** How far the clocks of two nodes may differ, and how long the controller may take to miss a broker. */
     public static final long SLACK_MS = 60_000;
-    static final String LOST_LEAD = "LOST_LEAD";
 
     /** A new leader fences a silent broker after one session: 9 s by default, 18 s with Strimzi. */
     private static final long FENCED_WITHIN_MS = 20_000;
-    private static final long SHORTEST_SESSION_MS = 8_000;
     private static final long RESTARTED_WITHIN_MS = 10 * 60_000;
-    private static final List<String> STALLS = List.of("GC_PAUSE", "OUT_OF_MEMORY");
-    /** From Kafka 3.7 on, which is Confluent's 7.7, a leader that is cut off resigns by itself. */
-    private static final Pattern NEVER_RESIGNS = Pattern.compile("[37]\\.[0-6]\\..*");
 
     private final List<Term> terms;
     private final TextLogs logs;
+    private final Map<Integer, Sighting> sightings;
+    private final Stalls stalls;
 
-    /** @param terms those of the main branch */
-    public Absences(List<Term> terms, TextLogs logs) {
+    /**
+     * @param terms     those of the main branch
+     * @param sightings by node id
+     */
+    Absences(List<Term> terms, TextLogs logs, Map<Integer, Sighting> sightings) {
         this.terms = List.copyOf(terms);
         this.logs = logs;
+        this.sightings = Map.copyOf(sightings);
+        stalls = new Stalls(this.terms, logs);
+    }
+
+    public static Absences of(CaptureHistory history, TextLogs logs) {
+        return new Absences(history.main().map(main -> Term.of(history, main)).orElse(List.of()), logs, Sighting.of(history));
+    }
+
+    /** Those of the main branch. */
+    public List<Term> terms() {
+        return terms;
+    }
+
+    public Absence explain(Notice notice) {
+        Absence open = Absence.unexplained(notice, lostTerm(notice));
+        return told(notice).map(log -> explain(open, log)).filter(Absences::isTold).findFirst()
+            .orElseGet(() -> ended(open, Optional.empty(), List.of()));
+    }
+
+    /** What became of a node at the end of its own copy, if the files show that it went away. */
+    Optional<Absence> atEnd(int node) {
+        return Optional.ofNullable(sightings.get(node))
+            .map(seen -> explain(new Notice(node, Notice.Type.END_OF_COPY, seen.last(), OptionalLong.empty())))
+            .filter(absence -> absence.cause().isShown());
+    }
+
+    /** The leaders that froze or were cut off. Unless they are brokers too, no record says so. */
+    public List<Absence> lostLeads() {
+        List<Absence> found = new ArrayList<>();
+        for (int i = 1; i < terms.size(); i++) {
+            Term lost = terms.get(i - 1);
+            Term next = terms.get(i);
+            if (lost.brokeOff() && lost.leader() != next.leader()) {
+                Notice notice = new Notice(lost.leader(), Notice.Type.LOST_LEAD, new Origin(-1, next.epoch(), next.elected(),
+                    false),
+                    OptionalLong.of(next.elected()));
+                told(notice).map(log -> stalls.ofLeader(Absence.unexplained(notice, Optional.of(lost)), log, next.leader()))
+                    .filter(Absences::isTold).findFirst().ifPresent(found::add);
+            }
+        }
+        return found;
     }
 
     /** A text log whose time zone is unknown explains nothing. */
-    public Absence explain(Notice notice) {
-        Optional<Term> lostTerm = lostTerm(notice);
-        List<Absence> accounts = logs.ofNode(notice.node()).stream()
-            .filter(log -> log.last().utc().isPresent() && notice.time() > 0).map(log -> explain(notice, lostTerm, log)).toList();
-        return accounts.stream().filter(Absences::citesLine).findFirst()
-            .orElseGet(() -> ended(notice, lostTerm, Optional.empty(), List.of()));
+    private Stream<NodeLog> told(Notice notice) {
+        return logs.ofNode(notice.node()).stream().filter(log -> log.last().utc().isPresent() && notice.time() > 0);
     }
 
-    private static boolean citesLine(Absence absence) {
-        return absence.ending().isPresent() || absence.reported().isPresent() || !absence.failedStarts().isEmpty();
+    private static boolean isTold(Absence absence) {
+        return absence.cause().isShown() && absence.cause() != CauseKind.STOPPED || absence.ending().isPresent()
+            || absence.reported().isPresent() || !absence.failedStarts().isEmpty();
     }
 
-    private Absence explain(Notice notice, Optional<Term> lostTerm, NodeLog log) {
-        return switch (notice.type()) {
-            case STALL -> stalled(notice, lostTerm, log);
-            case DIRECTORY_FAILED -> survived(notice, lostTerm, around(notice, log, List.of("LOG_DIR_ERROR")));
-            case NEW_CONTROLLER -> replaced(notice, lostTerm, log);
-            case CONTROLLED_SHUTDOWN, FAILURE, DOWN, VOTER_BEHIND -> left(notice, lostTerm, log);
+    private Absence explain(Absence open, NodeLog log) {
+        return switch (open.notice().type()) {
+            case STALL, LOST_LEAD -> stalls.ofBroker(open, log);
+            case DIRECTORY_FAILED -> Stalls.around(open.notice(), log, "LOG_DIR_ERROR")
+                .map(event -> open.reportedAs(CauseKind.of(event), event)).orElse(open);
+            case NEW_CONTROLLER -> replaced(open, log);
+            case CONTROLLED_SHUTDOWN -> left(open, log);
+            case FAILURE, DOWN -> leftOrStalled(open, log, open.notice().time());
+            case VOTER_BEHIND, END_OF_COPY -> leftOrStalled(open, log, terms.isEmpty() ? 0 : terms.get(terms.size() - 1).last());
         };
+    }
+
+    private Absence leftOrStalled(Absence open, NodeLog log, long missed) {
+        Absence left = left(open, log);
+        return isTold(left) || !open.lasts() ? left
+            : stalls.lasting(open, log, Optional.ofNullable(sightings.get(open.node())), missed);
     }
 
     // ---- leaders ----
@@ -69,7 +118,7 @@ public final class Absences {
         long within = switch (notice.type()) {
             case STALL, FAILURE -> FENCED_WITHIN_MS;
             case NEW_CONTROLLER -> RESTARTED_WITHIN_MS;
-            case CONTROLLED_SHUTDOWN, DOWN, DIRECTORY_FAILED, VOTER_BEHIND -> -1;
+            case CONTROLLED_SHUTDOWN, DOWN, DIRECTORY_FAILED, VOTER_BEHIND, LOST_LEAD, END_OF_COPY -> -1;
         };
         // The last of these terms is that of the leader who noticed it.
         for (int i = termsBy(notice.time()) - 2; i >= 0 && notice.time() - terms.get(i + 1).elected() <= within; i--) {
@@ -82,71 +131,18 @@ public final class Absences {
         return Optional.empty();
     }
 
-    // ---- the same process went on ----
-
-    private Absence stalled(Notice notice, Optional<Term> lostTerm, NodeLog log) {
-        Optional<LogEvent> stated = around(notice, log, STALLS);
-        if (stated.isPresent()) {
-            return survived(notice, lostTerm, stated);
-        }
-        Optional<LogEvent> awake = lostTerm.flatMap(term -> lateResignation(term, log));
-        if (awake.isPresent()) {
-            return new Absence(notice, CauseKind.FROZEN, lostTerm, Optional.empty(), List.of(), awake);
-        }
-        Optional<LogEvent> complaint = complaint(notice, log);
-        return new Absence(notice, complaint.isPresent() ? CauseKind.CUT_OFF : CauseKind.NOT_SHOWN, lostTerm, Optional.empty(),
-            List.of(), complaint);
-    }
-
-    private static Absence survived(Notice notice, Optional<Term> lostTerm, Optional<LogEvent> reported) {
-        return new Absence(notice, reported.map(CauseKind::of).orElse(CauseKind.NOT_SHOWN), lostTerm, Optional.empty(), List.of(),
-            reported);
-    }
-
-    private static Optional<LogEvent> around(Notice notice, NodeLog log, List<String> ids) {
-        return log.events().stream().filter(event -> ids.stream().anyMatch(event::is))
-            .filter(event -> event.first().millis() <= notice.time() + SLACK_MS)
-            .filter(event -> event.last().millis() >= notice.time() - SLACK_MS).findFirst();
-    }
-
-    /** A leader that runs resigns after 1.5 times the timeout for which its followers wait. One that took longer stood still. */
-    private static Optional<LogEvent> lateResignation(Term term, NodeLog log) {
-        if (log.release().filter(release -> !NEVER_RESIGNS.matcher(release).matches()).isEmpty()) {
-            return Optional.empty();
-        }
-        long latest = term.last() + 2 * (term.successor().orElseThrow() - term.last());
-        return log.events().stream().filter(event -> event.is(LOST_LEAD) && event.first().millis() > latest)
-            .filter(event -> event.field(Field.EPOCH).equals(Optional.of(Integer.toString(term.epoch())))).findFirst();
-    }
-
-    /** A broker that logs a failed heartbeat in the seconds before a working leader fences it is running, and is not heard. */
-    private Optional<LogEvent> complaint(Notice notice, NodeLog log) {
-        int begun = termsBy(notice.time());
-        if (begun == 0 || notice.time() - terms.get(begun - 1).elected() < SLACK_MS || hasSlowController(notice)) {
-            return Optional.empty();
-        }
-        Predicate<LogTime> justBefore = time -> time.millis() < notice.time()
-            && notice.time() - time.millis() <= SHORTEST_SESSION_MS;
-        return log.events().stream().filter(event -> event.is("HEARTBEAT_FAILED"))
-            .filter(event -> justBefore.test(event.first()) || justBefore.test(event.last())).findFirst();
-    }
-
-    private boolean hasSlowController(Notice notice) {
-        return logs.nodes().stream()
-            .anyMatch(log -> around(notice, log, List.of("CONTROLLER_SLOW", "CONTROLLER_OVERLOADED")).isPresent());
-    }
-
     // ---- the process ended ----
 
-    private static Absence ended(Notice notice, Optional<Term> lostTerm, Optional<Ending> ending, List<Ending> failedStarts) {
-        boolean asked = notice.type() == Notice.Type.CONTROLLED_SHUTDOWN;
+    private static Absence ended(Absence open, Optional<Ending> ending, List<Ending> failedStarts) {
+        boolean asked = open.notice().type() == Notice.Type.CONTROLLED_SHUTDOWN;
         // A fatal error can lead to a controlled shutdown, and a missing file can hide the lines of one.
         Optional<Ending> telling = ending.filter(end -> !asked || end.stated().isPresent());
         CauseKind cause = telling.map(CauseKind::of).orElse(asked ? CauseKind.STOPPED : CauseKind.NOT_SHOWN);
-        return new Absence(notice, cause, lostTerm, telling, failedStarts, Optional.empty());
+        return new Absence(open.notice(), cause, open.lostTerm(), telling, failedStarts, Optional.empty(), Optional.empty());
     }
 
-    private static Absence left(Notice notice, Optional<Term> lostTerm, NodeLog log) {
+    private static Absence left(Absence open, NodeLog log) {
+        Notice notice = open.notice();
         long from = notice.time();
         long until = notice.back().orElse(Long.MAX_VALUE);
         Optional<KafkaProcess> serving = lastServing(log.processes(), from);
@@ -154,7 +150,7 @@ public final class Absences {
             ? vanishedAround(serving.get(), notice, log) : isIn(end, from - SLACK_MS, Math.max(until, from + SLACK_MS)));
         long away = ending.map(end -> end.at().millis()).orElse(from);
         List<KafkaProcess> others = log.processes().stream().filter(process -> process != serving.orElse(null)).toList();
-        return ended(notice, lostTerm, ending, failures(others, away, until));
+        return ended(open, ending, failures(others, away, until));
     }
 
     /** Its last line can be long before its end, but its successor has to be the process with which the node came back. */
@@ -166,15 +162,16 @@ public final class Absences {
     }
 
     /** A controller is not missed. It is only noticed when its next process registers. */
-    private static Absence replaced(Notice notice, Optional<Term> lostTerm, NodeLog log) {
+    private static Absence replaced(Absence open, NodeLog log) {
+        Notice notice = open.notice();
         List<KafkaProcess> begun = log.processes().stream().filter(process -> process.first().millis() <= notice.time()).toList();
         if (begun.isEmpty() || notice.time() - begun.get(begun.size() - 1).first().millis() > RESTARTED_WITHIN_MS) {
-            return ended(notice, lostTerm, Optional.empty(), List.of());
+            return ended(open, Optional.empty(), List.of());
         }
         List<KafkaProcess> earlier = begun.subList(0, begun.size() - 1);
         Optional<KafkaProcess> serving = lastServing(earlier, notice.time());
         List<KafkaProcess> between = earlier.subList(serving.map(earlier::indexOf).orElse(-1) + 1, earlier.size());
-        return ended(notice, lostTerm, serving.flatMap(KafkaProcess::ending), failures(between, 0, notice.time()));
+        return ended(open, serving.flatMap(KafkaProcess::ending), failures(between, 0, notice.time()));
     }
 
     private static Optional<KafkaProcess> lastServing(List<KafkaProcess> processes, long time) {

@@ -16,10 +16,14 @@ public record Blame(CauseKind kind, List<Integer> nodes) {
         return new Blame(kind, all.stream().filter(blame -> blame.kind == kind).flatMap(blame -> blame.nodes.stream()).toList());
     }
 
-    /** What lies behind some absences. A shutdown is the cause only if nothing else went wrong. */
+    /** The same, but a shutdown is the cause only if nothing else went wrong. */
+    public static Blame worst(List<Blame> all) {
+        List<Blame> unwanted = all.stream().filter(blame -> blame.kind != CauseKind.STOPPED).toList();
+        return first(unwanted.isEmpty() ? all : unwanted);
+    }
+
+    /** What lies behind some absences. */
     public static Blame of(List<Absence> absences) {
-        List<Absence> unwanted = absences.stream().filter(absence -> absence.cause() != CauseKind.STOPPED).toList();
-        return first((unwanted.isEmpty() ? absences : unwanted).stream()
-            .map(absence -> new Blame(absence.cause(), List.of(absence.node()))).toList());
+        return worst(absences.stream().map(absence -> new Blame(absence.cause(), List.of(absence.node()))).toList());
     }
 }

@@ -24,6 +24,8 @@ public enum CauseKind {
     DISK_REPLACED,
     DISK_RESTORED,
     OUT_OF_MEMORY,
+    /** The process may not open more files. */
+    FILE_LIMIT,
     SETTING,
     CREDENTIAL,
     ADMIN_ACTION,
@@ -32,7 +34,8 @@ public enum CauseKind {
     /** What the entries of the catalogue of messages show. An entry with several possible causes is not here. */
     private static final Map<CauseKind, Set<String>> MESSAGES = Map.of(
         KILLED, Set.of("SERVICE_KILLED"),
-        FROZEN, Set.of("GC_PAUSE"),
+        FROZEN, Set.of("GC_PAUSE", "STOOD_STILL"),
+        FILE_LIMIT, Set.of("TOO_MANY_FILES"),
         DISK_FULL, Set.of("DISK_FULL"),
         DISK_ERROR, Set.of("DISK_ERROR", "READ_ONLY_DISK", "LOG_DIR_ERROR"),
         OUT_OF_MEMORY, Set.of("OUT_OF_MEMORY", "JVM_OUT_OF_MEMORY", "OOM_KILLED"),
@@ -46,10 +49,16 @@ public enum CauseKind {
     /** The cause that an entry of a text log states. Its exception says more than its text. */
     public static CauseKind of(LogEvent event) {
         return MESSAGES.entrySet().stream().filter(same -> same.getValue().contains(event.kind())).map(Map.Entry::getKey)
-            .findFirst().orElse(NOT_SHOWN);
+            .findFirst().orElse(isAboutSettings(event) ? SETTING : NOT_SHOWN);
     }
 
-    static CauseKind of(Ending ending) {
+    /** Kafka checks many settings, and each check has words of its own. */
+    private static boolean isAboutSettings(LogEvent event) {
+        return event.exception().filter(root -> root.type().equals("ConfigException") || root.thrownIn().equals("KafkaConfig"))
+            .isPresent();
+    }
+
+    public static CauseKind of(Ending ending) {
         return switch (ending.kind()) {
             case STOPPED, SHUTDOWN_UNFINISHED -> STOPPED;
             case VANISHED -> KILLED;

@@ -3,6 +3,8 @@ package kraftaudit.replay.nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
@@ -11,18 +13,20 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
  * What happened to one node, and its state at the end.
  *
  * @param absences   in the order of the log
+ * @param last       why it is away at the end, if the files show that
  * @param liveness   what its log directories and the metadata show about its process
  * @param unanswered what only the text logs show about it
  * @param disk       what happened to its disk; {@link CauseKind#NOT_SHOWN} if nothing is known to
  */
-public record NodeHistory(int id, List<Absence> absences, Liveness liveness, Optional<Unanswered> unanswered, CauseKind disk) {
+public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last, Liveness liveness,
+                          Optional<Unanswered> unanswered, CauseKind disk) {
     public NodeHistory {
         absences = List.copyOf(absences);
     }
 
-    /** @param absences those of all nodes */
-    public static NodeHistory of(int id, List<Absence> absences, NodeStates states, TextLogs logs) {
-        List<Absence> own = absences.stream().filter(absence -> absence.node() == id)
+    /** @param noticed the absences of all nodes that the metadata log shows */
+    public static NodeHistory of(int id, List<Absence> noticed, Absences absences, NodeStates states, TextLogs logs) {
+        List<Absence> own = noticed.stream().filter(absence -> absence.node() == id)
             .sorted(Comparator.comparingLong(absence -> absence.notice().at().offset())).toList();
         Liveness liveness = states.liveness(id);
         Optional<NodeSigns> signs = states.signs(id);
@@ -30,7 +34,9 @@ public record NodeHistory(int id, List<Absence> absences, Liveness liveness, Opt
             .filter(silence -> signs.filter(copy -> wasAliveAfter(copy, silence.since().millis())).isEmpty());
         boolean down = liveness.mayBeDown() || unanswered.isPresent();
         CauseKind disk = signs.filter(any -> down).map(copy -> disk(copy, liveness, logs)).orElse(CauseKind.NOT_SHOWN);
-        return new NodeHistory(id, own, liveness, unanswered, disk);
+        Optional<Absence> last = own.stream().filter(absence -> absence.lasts() && absence.cause().isShown()).findFirst()
+            .or(() -> absences.atEnd(id).filter(absence -> liveness != Liveness.STOPPED_CLEANLY || absence.ending().isPresent()));
+        return new NodeHistory(id, own, last, liveness, unanswered, disk);
     }
 
     private static boolean wasAliveAfter(NodeSigns copy, long time) {
@@ -43,16 +49,25 @@ public record NodeHistory(int id, List<Absence> absences, Liveness liveness, Opt
         }
         boolean loggedLater = logs.ofNode(copy.id()).stream().flatMapToLong(log -> log.last().utc().stream())
             .anyMatch(last -> last - copy.lastRecord() > Absences.SLACK_MS);
-        if (copy.has(Sign.REGISTERED_LATER) && loggedLater) {
+        if (copy.has(Sign.REGISTERED_LATER) && loggedLater || copy.has(Sign.ACTIVE_LATER) && stoppedLater(copy, logs)) {
             return CauseKind.DISK_RESTORED;
         }
         boolean lostWrites = liveness.mayHaveLostWrites() && liveness != Liveness.OLDER_DISK && copy.lostWrites().getAsBoolean();
         return lostWrites ? CauseKind.POWER_LOSS : CauseKind.NOT_SHOWN;
     }
 
-    /** Why it is down at the end. */
+    /** Whether it shut down in order well after its files end, and {@code collect} copied them after that. */
+    private static boolean stoppedLater(NodeSigns copy, TextLogs logs) {
+        return logs.ofNode(copy.id()).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending).stream())
+            .filter(ending -> ending.kind() == Ending.Kind.STOPPED).flatMapToLong(ending -> ending.at().utc().stream())
+            .anyMatch(stop -> stop - copy.lastRecord() > Unanswered.RETRY_MS && copy.lastNote() > stop
+                && !copy.has(Sign.SOME_DISK_CLOSED));
+    }
+
+    /** Why it is down at the end. After a shutdown, only its text log shows that no start has failed. */
     public Blame blame() {
-        List<Absence> lasting = absences.stream().filter(Absence::lasts).toList();
-        return new Blame(disk.isShown() ? disk : Blame.of(lasting).kind(), List.of(id));
+        CauseKind cause = last.filter(absence -> absence.cause() != CauseKind.STOPPED || absence.ending().isPresent())
+            .map(Absence::cause).orElse(CauseKind.NOT_SHOWN);
+        return new Blame(disk.isShown() ? disk : cause, List.of(id));
     }
 }

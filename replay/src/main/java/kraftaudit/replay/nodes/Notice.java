@@ -23,7 +23,11 @@ public record Notice(int node, Type type, Origin at, OptionalLong back) {
         /** A new process of a controller registered. */
         NEW_CONTROLLER,
         /** The log of a voter ends early. */
-        VOTER_BEHIND
+        VOTER_BEHIND,
+        /** The term of a leader broke off. */
+        LOST_LEAD,
+        /** Nothing but the end of the node's own copy. */
+        END_OF_COPY
     }
 
     long time() {

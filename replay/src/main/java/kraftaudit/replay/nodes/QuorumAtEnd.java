@@ -27,7 +27,6 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
                           int lastEpoch, List<Integer> silent, List<Term> shortTerms) {
     /** Most elections succeed within three attempts, and the last voter of an orderly shutdown makes a few more. */
     private static final int LONG_CAMPAIGN = 10;
-    private static final long SHORT_TERM_MS = 10_000;
     /** Terms that are further apart are not one struggle. */
     private static final long NEXT_TERM_MS = 5 * 60_000;
 
@@ -90,7 +89,7 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
         List<Term> found = new ArrayList<>();
         for (Term term : latestFirst.values()) {
             boolean follows = found.isEmpty() || found.get(0).elected() - term.last() <= NEXT_TERM_MS;
-            if (!follows || !term.paced() || term.last() - term.elected() > SHORT_TERM_MS) {
+            if (!follows || !term.isShort()) {
                 break;
             }
             found.add(0, term);

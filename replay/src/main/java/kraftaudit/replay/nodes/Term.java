@@ -24,6 +24,7 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
     private static final long HANDOVER_MS = 1500;
     /** Followers wait this long for a leader that has fallen silent. */
     private static final long FETCH_TIMEOUT_MS = 2000;
+    private static final long SHORT_MS = 10_000;
     private static final int NO_OP = 20;
 
     /** The terms whose LeaderChange record is on a branch, in order. */
@@ -52,6 +53,11 @@ public record Term(int leader, int epoch, long elected, long last, OptionalLong 
     /** Whether the next leader followed without a pause. */
     public boolean wasHandedOver() {
         return successor.isPresent() && successor.getAsLong() - last < HANDOVER_MS;
+    }
+
+    /** Whether it lost the lead at once. */
+    boolean isShort() {
+        return paced && last - elected <= SHORT_MS;
     }
 
     /** Whether the followers had to wait for their timeout. */

@@ -2,54 +2,94 @@ package kraftaudit.replay.nodes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.replay.cluster.KnownMessage;
-import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLevel;
-import kraftaudit.replay.cluster.LogLine;
-import kraftaudit.replay.cluster.LogTime;
-import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.Role;
+import java.util.TreeMap;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.lives.LogScanner;
+import kraftaudit.replay.lives.NodeLogs;
 import kraftaudit.replay.state.Origin;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Broker 11 is fenced at second 100, and the same process is back at second 110. Controller 1 has led since second 0. */
+/**
+ * Controller 1 has led since second 0, and fences broker 11 at second 100. The broker's own copy ends at second 91. A case lists
+ * lines of text logs as node, second and a word for what Kafka logs then.
+ */
 class AbsencesTest {
-    private static final Notice STALL = new Notice(11, Notice.Type.STALL, new Origin(50, 1, 100_000, false),
-        OptionalLong.of(110_000));
+    private static final long ZERO = Instant.parse("2026-03-02T10:00:00Z").toEpochMilli();
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss,SSS")
+        .withZone(ZoneOffset.UTC);
+    private static final Map<String, String> LINES = Map.of(
+        "ready", "INFO [KafkaRaftServer nodeId=#] Kafka Server started",
+        "fetch", "INFO [RaftManager id=#] Disconnecting from node 1 due to request timeout.",
+        "heartbeat", "INFO [NodeToControllerChannelManager id=# name=heartbeat] Disconnecting from node 1 due to request "
+            + "timeout.",
+        "late", "INFO [RaftManager id=#] Cancelled in-flight FETCH request with correlation id 7 due to node 1 being "
+            + "disconnected (elapsed time since creation: 18679ms, elapsed time since send: 18679ms, throttle time: 0ms, "
+            + "request timeout: 2000ms)",
+        "refused", "WARN [ReplicaFetcher replicaId=#, leaderId=11, fetcherId=0] Connection to node 11 (/127.0.0.1:9092) could "
+            + "not be established. Node may not be available.",
+        "busy", "ERROR [EventPerformanceMonitor id=#] Exceptionally slow controller event processBrokerHeartbeat took 9000 ms.");
 
-    private static NodeLog logOf(int node, String message, int second) {
-        LogTime time = new LogTime(second * 1000L, Optional.of(ZoneOffset.UTC));
-        KnownMessage known = new KnownMessage(message, Role.TROUBLE, "", "", "", Optional.empty(), Optional.empty(), List.of());
-        LogEvent event = new LogEvent(time, time, 1, LogLevel.INFO, "", Optional.of(known), Optional.empty(), Map.of(),
-            Optional.empty(), new LogLine("server.log", 1), false);
-        return new NodeLog(OptionalInt.of(node), Optional.empty(), List.of(), NodeLog.ZoneSource.LINES, List.of(), List.of(),
-            List.of(event));
+    private static long at(int second) {
+        return ZERO + 1000L * second;
     }
 
-    private static CauseKind cause(NodeLog... logs) {
-        List<Term> terms = List.of(new Term(1, 1, 0, 200_000, OptionalLong.empty(), true));
-        return new Absences(terms, new TextLogs(List.of(logs), List.of())).explain(STALL).cause();
+    private static TextLogs logs(String lines) {
+        Map<String, String> texts = new TreeMap<>();
+        for (String line : ("11 1 ready; " + lines).split("; *")) {
+            String[] words = line.split(" ");
+            texts.putIfAbsent(words[0], "[" + STAMP.format(Instant.ofEpochMilli(ZERO)) + "] INFO Kafka startTimeMs: " + ZERO
+                + " (a.B)\n");
+            texts.merge(words[0], "[" + STAMP.format(Instant.ofEpochMilli(at(Integer.parseInt(words[1])))) + "] "
+                + LINES.get(words[2]).replace("#", words[0]) + " (a.B)\n", String::concat);
+        }
+        return NodeLogs.of(texts.entrySet().stream().map(text -> LogScanner.scan(text.getKey() + "/server.log",
+            new ByteArrayInputStream(text.getValue().getBytes(StandardCharsets.UTF_8)), 1)).toList(), LogZones.NONE, Map.of());
     }
 
-    /** A frozen broker logs its failed heartbeat too, but only when it wakes up. */
+    private static CauseKind cause(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
+        Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120));
+        return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting))
+            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back)).cause();
+    }
+
     @ParameterizedTest
-    @CsvSource({"HEARTBEAT_FAILED, 96, CUT_OFF", "HEARTBEAT_FAILED, 109, NOT_SHOWN", "HEARTBEAT_FAILED, 50, NOT_SHOWN",
-        "GC_PAUSE, 108, FROZEN", "GC_PAUSE, 190, NOT_SHOWN", "OUT_OF_MEMORY, 95, OUT_OF_MEMORY"})
-    void theOwnLogTellsWhyABrokerStalled(String message, int second, CauseKind expected) {
-        assertEquals(expected, cause(logOf(11, message, second)));
+    @CsvSource(delimiter = '|', textBlock = """
+        CUT_OFF      | 11 93 fetch; 11 97 fetch; 11 101 fetch
+        FROZEN       | 11 109 fetch
+        FROZEN       | 11 109 late
+        FROZEN       | 11 50 fetch; 11 109 fetch
+        NOT_SHOWN    | 11 50 fetch
+        SLOW_NETWORK | 11 97 heartbeat; 12 97 heartbeat
+        NOT_SHOWN    | 11 97 heartbeat; 12 97 heartbeat; 1 99 busy
+        NOT_SHOWN    | 11 97 fetch; 12 97 fetch
+        """)
+    void theSameProcessIsBackAtSecond110(CauseKind expected, String lines) {
+        assertEquals(expected, cause(Notice.Type.STALL, OptionalLong.of(at(110)), CopyNotes.Kafka.UNKNOWN, lines));
     }
 
-    @Test
-    void aSlowControllerIsNoBrokenNetwork() {
-        assertEquals(CauseKind.NOT_SHOWN, cause(logOf(11, "HEARTBEAT_FAILED", 96), logOf(1, "CONTROLLER_SLOW", 99)));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        KILLED    | STOPPED | 11 80 fetch
+        NOT_SHOWN | STOPPED | 11 20 fetch
+        FROZEN    | RUNNING | 11 80 fetch
+        CUT_OFF   | RUNNING | 11 93 fetch; 11 97 fetch
+        CUT_OFF   | UNKNOWN | 11 93 fetch; 11 97 fetch
+        KILLED    | UNKNOWN | 11 80 fetch; 12 92 refused; 12 95 refused
+        NOT_SHOWN | UNKNOWN | 11 80 fetch; 12 110 refused
+        NOT_SHOWN | UNKNOWN | 11 80 fetch
+        """)
+    void itIsStillAwayAtTheEnd(CauseKind expected, CopyNotes.Kafka process, String lines) {
+        assertEquals(expected, cause(Notice.Type.FAILURE, OptionalLong.empty(), process, lines));
     }
 }

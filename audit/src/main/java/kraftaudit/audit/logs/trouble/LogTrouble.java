@@ -24,6 +24,8 @@ import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 
 /**
  * Something in a node's text logs that an operator has to know. The headline of {@code logs} and the rules of the audit both
@@ -46,8 +48,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         "RAFT_ERROR", "NODE_UNREACHABLE", "NO_HIGH_WATERMARK");
     /** Trouble that a process survives, but that is worth knowing long after, the most serious first. */
     private static final List<String> SERIOUS = List.of("OOM_KILLED", "SERVICE_KILLED", "OUT_OF_MEMORY", "LOG_DIR_ERROR", "FAULT",
-        "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE", "REPLICATION_FAILED",
-        "DYNAMIC_SETTING_REFUSED", "UNCLEANABLE", "FUTURE_TIMESTAMP");
+        "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "STOOD_STILL", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE",
+        "REPLICATION_FAILED", "DYNAMIC_SETTING_REFUSED", "UNCLEANABLE", "FUTURE_TIMESTAMP");
     /** Messages that say that another node, or the quorum, does not answer. */
     private static final List<String> ABOUT_PEERS = List.of("NODE_UNREACHABLE", "UNKNOWN_HOST", "HEARTBEAT_FAILED", "RAFT_ERROR",
         "BROKER_FENCED", "LEADER_RESIGNED", "NOT_ENOUGH_REPLICAS");
@@ -91,7 +93,24 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The trouble of all nodes, the most urgent first. */
     public static List<LogTrouble> of(TextLogs logs) {
-        return logs.nodes().stream().flatMap(node -> of(node).stream()).sorted(Comparator.comparing(LogTrouble::kind)).toList();
+        return logs.nodes().stream().flatMap(node -> of(node).stream()).filter(trouble -> !trouble.hasPeerStarted(logs))
+            .sorted(Comparator.comparing(LogTrouble::kind)).toList();
+    }
+
+    /** Whether it is about nodes that could not be reached, and each of them has finished a start since. */
+    private boolean hasPeerStarted(TextLogs logs) {
+        return kind == Kind.ONGOING && events.stream().allMatch(event -> event.is("NODE_UNREACHABLE") && event.last().utc()
+            .isPresent()
+            && logs.nodes().stream().filter(peer -> peer.nodeId().isPresent() && peer.last().utc().isPresent()
+                    && event.field(Field.NODE).equals(Optional.of(Integer.toString(peer.nodeId().getAsInt()))))
+                .flatMap(peer -> peer.current().flatMap(KafkaProcess::ready).stream())
+                .anyMatch(ready -> ready.compareTo(event.last()) > 0));
+    }
+
+    /** The kind of its cause, as far as this text log shows it. */
+    public Blame blame() {
+        CauseKind cause = cause().map(CauseKind::of).orElseGet(() -> CauseKind.of(endings.get(0)));
+        return new Blame(cause, node.nodeId().stream().boxed().toList());
     }
 
     /** The trouble of one node. */

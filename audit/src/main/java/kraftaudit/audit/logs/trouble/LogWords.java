@@ -111,6 +111,9 @@ public final class LogWords {
         // Kafka gives negative ids to the addresses from which it bootstraps.
         boolean bootstrap = event.field(Field.NODE).filter(id -> id.startsWith("-")).isPresent();
         String says = bootstrap ? known.says().replace("node {node}", "a bootstrap server") : known.says();
+        if (event.field(Field.NUMBER).equals(Optional.of("1"))) {
+            says = says.replace("{number} offsets", "{number} offset");
+        }
         return HOLE.matcher(says).replaceAll(hole -> Matcher.quoteReplacement(value(event, hole.group(1))));
     }
 

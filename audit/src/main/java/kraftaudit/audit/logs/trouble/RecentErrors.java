@@ -15,6 +15,8 @@ final class RecentErrors {
     private static final int FEWEST_REPEATS = 3;
     /** An error counts as over after this many of its usual intervals without it. */
     private static final int MISSED_REPEATS = 3;
+    /** The requests that are in flight fail together. That is one error, however many lines it has. */
+    private static final long ONE_BURST = Duration.ofSeconds(1).toMillis();
     private static final long SHORTEST_SILENCE = Duration.ofSeconds(5).toMillis();
     private static final long LONGEST_SILENCE = Duration.ofMinutes(10).toMillis();
     /** Nodes retry each other every few seconds. */
@@ -59,6 +61,9 @@ final class RecentErrors {
             return false;
         }
         long last = same.stream().mapToLong(event -> event.last().millis()).max().orElseThrow();
+        if (last - same.get(0).first().millis() < ONE_BURST) {
+            return false;
+        }
         long interval = (last - same.get(0).first().millis()) / (count - 1);
         long longest = LogTrouble.isAboutPeers(same.get(0)) ? LONGEST_SILENCE_OF_PEERS : LONGEST_SILENCE;
         return end - last <= Math.max(SHORTEST_SILENCE, Math.min(longest, MISSED_REPEATS * interval));

@@ -1,0 +1,22 @@
+package kraftaudit.replay.cluster;
+
+/**
+ * Calls from one node to another that failed in a row, with pauses of a few seconds at most.
+ *
+ * @param peer     the node that was called; negative for a bootstrap address
+ * @param timedOut whether the calls got no answer; otherwise no connection could be made
+ * @param line     where the first failure is logged
+ */
+public record FailedCalls(int peer, Purpose purpose, boolean timedOut, LogTime first, LogTime last, LogLine line) {
+    /** What a node calls another one for. */
+    public enum Purpose {
+        /** Votes, and fetches of the metadata log. */
+        QUORUM,
+        /** Heartbeats, and other requests to the active controller. */
+        CONTROLLER,
+        /** The first request on such a connection, which asks for the versions of the protocol. */
+        GREETING,
+        /** Fetches of partitions from their leaders. */
+        REPLICATION
+    }
+}

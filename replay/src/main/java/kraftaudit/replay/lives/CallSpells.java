@@ -1,0 +1,83 @@
+package kraftaudit.replay.lives;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.reader.text.Stamp;
+import kraftaudit.replay.catalogue.Catalogue;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.FailedCalls.Purpose;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.cluster.LogTime;
+
+/** The failed calls of one run. Events fold ten minutes into one, which is too coarse to tell when a node was out of touch. */
+final class CallSpells {
+    /** Nodes retry each other more often than this. */
+    private static final long GAP = 5_000;
+    /** The oldest go first. */
+    private static final int MOST = 200;
+    private static final Map<String, Purpose> CONTEXTS = Map.of("[RaftManager ", Purpose.QUORUM,
+        "[NodeToControllerChannelManager ", Purpose.CONTROLLER, "[BrokerToControllerChannelManager ", Purpose.CONTROLLER,
+        "[ReplicaFetcher ", Purpose.REPLICATION);
+    private static final String GREETING = "Cancelled in-flight API_VERSIONS ";
+    private static final Pattern WAITED = Pattern.compile("due to node ([0-9]{1,9}) .{1,100}?" + Standstills.WAITED);
+
+    private final List<Spell> spells = new ArrayList<>();
+
+    private record Call(int peer, Purpose purpose, boolean timedOut) {
+    }
+
+    private record Spell(Call call, Stamp first, Stamp last, long line) {
+    }
+
+    /**
+     * @param from    where the text of the entry begins, after its context
+     * @param message null if the catalogue does not know the entry
+     */
+    void accept(String text, int from, Stamp stamp, long line, Catalogue.Match message) {
+        if (message != null) {
+            boolean timedOut = message.known().id().equals(Life.REQUEST_TIMED_OUT);
+            if (timedOut || message.known().id().equals(Life.NODE_UNREACHABLE)) {
+                int peer = Context.number(message.fields().getOrDefault(Field.NODE, ""), 0);
+                purpose(text).ifPresent(purpose -> add(new Call(peer, purpose, timedOut), stamp, line));
+            }
+        } else if (text.startsWith(GREETING, from) && purpose(text).equals(Optional.of(Purpose.CONTROLLER))) {
+            Matcher waited = WAITED.matcher(text);
+            if (waited.find() && Long.parseLong(waited.group(2)) >= Long.parseLong(waited.group(3))) {
+                add(new Call(Integer.parseInt(waited.group(1)), Purpose.GREETING, true), stamp, line);
+            }
+        }
+    }
+
+    private static Optional<Purpose> purpose(String text) {
+        return Optional.ofNullable(CONTEXTS.get(text.substring(0, text.indexOf(' ') + 1)));
+    }
+
+    private void add(Call call, Stamp stamp, long line) {
+        if (!stamp.isKnown()) {
+            return;
+        }
+        for (int i = spells.size() - 1; i >= 0; i--) {
+            Spell spell = spells.get(i);
+            if (spell.call().equals(call) && Math.abs(stamp.written() - spell.last().written()) < GAP) {
+                spells.set(i, new Spell(call, spell.first(), stamp, spell.line()));
+                return;
+            }
+        }
+        if (spells.size() == MOST) {
+            spells.remove(0);
+        }
+        spells.add(new Spell(call, stamp, stamp, line));
+    }
+
+    Stream<FailedCalls> calls(String file, Function<Stamp, LogTime> clock) {
+        return spells.stream().map(spell -> new FailedCalls(spell.call().peer(), spell.call().purpose(),
+            spell.call().timedOut(), clock.apply(spell.first()), clock.apply(spell.last()), new LogLine(file, spell.line())));
+    }
+}

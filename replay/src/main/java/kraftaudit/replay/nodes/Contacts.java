@@ -1,0 +1,106 @@
+package kraftaudit.replay.nodes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.FailedCalls.Purpose;
+import kraftaudit.replay.cluster.TextLogs;
+
+/**
+ * Who failed to reach whom, and when. A node that is cut off keeps logging that it cannot reach the controllers, a frozen one
+ * logs nothing, and one whose process is gone refuses connections.
+ */
+final class Contacts {
+    /** A node that cannot reach a controller logs that at least this often. */
+    private static final long REPEATED_WITHIN_MS = 4_500;
+    /** A node that wakes up finds its open calls timed out, so the last moment proves nothing. */
+    private static final long WAKING_MS = 500;
+    /** A call that times out this long after a moment was sent after it: the quorum's requests wait for 2 s. */
+    private static final long SENT_AFTER_MS = 2_500;
+    private static final long SOON_MS = 10_000;
+
+    private final List<Call> all;
+
+    private record Call(int caller, FailedCalls failed) {
+        boolean isToController() {
+            return failed.purpose() != Purpose.REPLICATION;
+        }
+
+        boolean goesOnAt(long time) {
+            return failed.first().millis() < time - WAKING_MS && failed.last().millis() > time - REPEATED_WITHIN_MS;
+        }
+    }
+
+    /** A text log whose time zone is unknown explains nothing. */
+    Contacts(TextLogs logs) {
+        all = logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent())
+            .flatMap(log -> log.failedCalls().stream().map(failed -> new Call(log.nodeId().getAsInt(), failed))).toList();
+    }
+
+    private Stream<Call> toControllersBy(int node) {
+        return all.stream().filter(call -> call.caller() == node && call.isToController());
+    }
+
+    /** The calls that show a node to be running at a time, and alone in failing to reach the leader of the quorum. */
+    Optional<FailedCalls> isolation(int node, int leader, long time) {
+        if (leader == node || othersMiss(leader, node, time)) {
+            return Optional.empty();
+        }
+        return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
+            .filter(failed -> failed.peer() != node && (failed.peer() < 0 || !othersMiss(failed.peer(), node, time))).findFirst();
+    }
+
+    /** Whether a node ran at a time, and logged that it could not reach a controller. */
+    boolean complains(int node, long time) {
+        return toControllersBy(node).anyMatch(call -> call.goesOnAt(time));
+    }
+
+    /** Whether not even the first request on its new connections was answered in time. A busy controller still does that. */
+    boolean failsToGreet(int node, long time) {
+        return toControllersBy(node).anyMatch(call -> call.failed().purpose() == Purpose.GREETING && call.goesOnAt(time));
+    }
+
+    /** Connections to a broker's partitions that failed for some seconds of a period. */
+    Optional<FailedCalls> failedReplication(int broker, long from, long until) {
+        return all.stream().map(Call::failed).filter(failed -> failed.purpose() == Purpose.REPLICATION && failed.peer() == broker)
+            .filter(failed -> !failed.timedOut() && failed.first().millis() > from)
+            .filter(failed -> Math.min(until, failed.last().millis()) - failed.first().millis() > SENT_AFTER_MS).findFirst();
+    }
+
+    /**
+     * The calls that show a node to get its answers too late at a time, as others do.
+     *
+     * @param votesArrive whether elections are being won. Otherwise, its fetches of the metadata log have to get through
+     */
+    Optional<FailedCalls> delay(int node, int leader, long time, boolean votesArrive) {
+        List<FailedCalls> own = toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed).toList();
+        boolean connected = own.stream().allMatch(failed -> failed.timedOut()
+            && (votesArrive || failed.purpose() != Purpose.QUORUM));
+        return own.stream().findFirst().filter(any -> connected && othersMiss(leader, node, time));
+    }
+
+    private boolean othersMiss(int peer, int except, long time) {
+        return all.stream().anyMatch(call -> call.caller() != except && call.isToController()
+            && call.failed().peer() == peer && call.goesOnAt(time));
+    }
+
+    /** Calls between two controllers that were sent soon after a time and got no answer, while the second answered others. */
+    Optional<FailedCalls> timeoutsAfter(int node, int other, long time) {
+        if (othersMiss(other, node, time + REPEATED_WITHIN_MS)) {
+            return Optional.empty();
+        }
+        return all.stream().filter(call -> call.caller() == node && call.failed().peer() == other
+                || call.caller() == other && call.failed().peer() == node).map(Call::failed)
+            .filter(failed -> failed.purpose() == Purpose.QUORUM && failed.timedOut())
+            .filter(failed -> failed.last().millis() > time + SENT_AFTER_MS && failed.first().millis() < time + SOON_MS)
+            .findFirst();
+    }
+
+    /** Connections to a node that began to fail right after its last sign of life. */
+    Optional<FailedCalls> refusals(int node, long lastSign) {
+        return all.stream().filter(call -> call.caller() != node).map(Call::failed)
+            .filter(failed -> failed.peer() == node && !failed.timedOut() && failed.last().millis() > lastSign + WAKING_MS)
+            .filter(failed -> Math.abs(failed.first().millis() - lastSign) <= REPEATED_WITHIN_MS).findFirst();
+    }
+}

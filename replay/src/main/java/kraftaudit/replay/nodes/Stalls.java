@@ -1,0 +1,150 @@
+package kraftaudit.replay.nodes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.reader.batch.Sorted;
+import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLevel;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
+
+/** Explains why a node was not heard although its text log shows no end of its process. */
+final class Stalls {
+    static final String LOST_LEAD = "LOST_LEAD";
+
+    /** Nodes fetch the metadata log twice a second. A copy that ends this much earlier has stopped following. */
+    private static final long BEHIND_MS = 5_000;
+    /** A leader that wakes up logs within this time what it has missed. */
+    private static final long WAKING_MS = 3_000;
+    private static final long STRUGGLE_MS = 30_000;
+    /** From Kafka 3.7 on, which is Confluent's 7.7, a leader that is cut off resigns by itself. */
+    private static final Pattern NEVER_RESIGNS = Pattern.compile("[37]\\.[0-6]\\..*");
+
+    private final List<Term> terms;
+    private final TextLogs logs;
+    private final Contacts contacts;
+
+    Stalls(List<Term> terms, TextLogs logs) {
+        this.terms = terms;
+        this.logs = logs;
+        contacts = new Contacts(logs);
+    }
+
+    /** A broker was fenced, and the same process came back. */
+    Absence ofBroker(Absence open, NodeLog log) {
+        Notice notice = open.notice();
+        return around(notice, log, "GC_PAUSE", "OUT_OF_MEMORY").map(event -> open.reportedAs(CauseKind.of(event), event))
+            .or(() -> lateResignation(open, log)).or(() -> byNetwork(open, notice.time())).or(() -> silentThroughout(open, log))
+            .orElse(open);
+    }
+
+    /** The term of a leader broke off, and the same process noticed that. */
+    Absence ofLeader(Absence open, NodeLog log, int successor) {
+        Optional<FailedCalls> timeouts = resignation(open.lostTerm().orElseThrow(), log)
+            .filter(event -> !isStruggle(event.first().millis()))
+            .flatMap(event -> contacts.timeoutsAfter(open.node(), successor, event.first().millis()));
+        return lateResignation(open, log).or(() -> timeouts.map(calls -> open.shownAs(CauseKind.CUT_OFF, calls))).orElse(open);
+    }
+
+    /**
+     * The node is still away when the metadata log ends.
+     *
+     * @param missed a time at which the leader of the quorum did not hear from it
+     */
+    Absence lasting(Absence open, NodeLog log, Optional<Sighting> sighting, long missed) {
+        boolean stopped = sighting.filter(seen -> seen.process() == CopyNotes.Kafka.STOPPED).isPresent();
+        if (log.current().filter(process -> process.ending().isEmpty()).isEmpty()) {
+            return open;
+        }
+        boolean fenced = open.notice().type() == Notice.Type.FAILURE || open.notice().type() == Notice.Type.DOWN;
+        boolean behind = sighting.filter(seen -> missed - seen.time() >= BEHIND_MS).isPresent();
+        return byNetwork(open, missed).filter(any -> !stopped && (fenced || behind))
+            .or(() -> sighting.filter(seen -> reaches(log, seen)).flatMap(seen -> byProcess(open, log, seen))).orElse(open);
+    }
+
+    private Optional<Absence> byProcess(Absence open, NodeLog log, Sighting seen) {
+        boolean silentSince = log.last().millis() - seen.time() <= NodeStates.SAME_MOMENT_MS;
+        boolean leftBehind = !terms.isEmpty()
+            && Math.min(seen.noted(), terms.get(terms.size() - 1).last()) - seen.time() >= BEHIND_MS;
+        return switch (seen.process()) {
+            case STOPPED -> Optional.of(open.as(CauseKind.KILLED));
+            case RUNNING -> Optional.of(open.as(CauseKind.FROZEN)).filter(any -> silentSince && leftBehind);
+            case UNKNOWN -> contacts.refusals(open.node(), seen.time()).filter(any -> silentSince)
+                .map(calls -> open.shownAs(CauseKind.KILLED, calls));
+        };
+    }
+
+    /** Whether a text log would show a shutdown or a failed call at the end of the node's copy. */
+    private static boolean reaches(NodeLog log, Sighting seen) {
+        return hasInfo(log) && seen.time() - log.last().millis() <= Absences.SLACK_MS;
+    }
+
+    private static boolean hasInfo(NodeLog log) {
+        return log.processes().stream().anyMatch(process -> process.ready().isPresent())
+            || log.events().stream().anyMatch(event -> event.level() == LogLevel.INFO);
+    }
+
+    /** A controller that is too busy to answer looks like a broken network to its callers. */
+    private Optional<Absence> byNetwork(Absence open, long time) {
+        int begun = Sorted.first(terms.size(), i -> terms.get(i).elected() > time);
+        if (begun == 0 || wasBusy(terms.get(begun - 1), time) && !contacts.failsToGreet(open.node(), time)) {
+            return Optional.empty();
+        }
+        int leader = terms.get(begun - 1).leader();
+        boolean struggle = isStruggle(time);
+        return contacts.delay(open.node(), leader, time, struggle).map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls))
+            .or(() -> contacts.isolation(open.node(), leader, time).filter(any -> !struggle)
+                .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+    }
+
+    /** A leader that has lost the lead logs its last events as slow, so only a line within the term counts. */
+    private boolean wasBusy(Term term, long time) {
+        return logs.ofNode(term.leader()).stream().flatMap(log -> log.events().stream())
+            .filter(event -> event.is("CONTROLLER_SLOW") || event.is("CONTROLLER_OVERLOADED"))
+            .filter(event -> event.last().millis() > term.elected() && event.first().millis() <= term.last())
+            .anyMatch(event -> event.first().millis() <= time + Absences.SLACK_MS && event.last().millis() >= time - BEHIND_MS);
+    }
+
+    /** Whether several leaders were elected at about a time, and each lost the lead at once. */
+    private boolean isStruggle(long time) {
+        return terms.stream().filter(term -> Math.abs(term.elected() - time) <= STRUGGLE_MS)
+            .filter(term -> term.isShort() && term.brokeOff()).count() > 1;
+    }
+
+    /** A broker that runs logs the heartbeats that fail. One that logs them only when it is back has stood still. */
+    private Optional<Absence> silentThroughout(Absence open, NodeLog log) {
+        long fenced = open.notice().time();
+        long back = open.notice().back().orElse(fenced);
+        Optional<LogEvent> stated = around(open.notice(), log, "STOOD_STILL");
+        boolean loggedOnWaking = log.failedCalls().stream().map(calls -> calls.first().millis())
+            .anyMatch(first -> first >= fenced && first <= back + WAKING_MS);
+        if (contacts.complains(open.node(), fenced) || stated.isEmpty() && !loggedOnWaking) {
+            return Optional.empty();
+        }
+        return Optional.of(stated.map(event -> open.reportedAs(CauseKind.FROZEN, event)).orElse(open.as(CauseKind.FROZEN)));
+    }
+
+    static Optional<LogEvent> around(Notice notice, NodeLog log, String... ids) {
+        return log.events().stream().filter(event -> Stream.of(ids).anyMatch(event::is))
+            .filter(event -> event.first().millis() <= notice.time() + Absences.SLACK_MS)
+            .filter(event -> event.last().millis() >= notice.time() - Absences.SLACK_MS).findFirst();
+    }
+
+    private static Optional<LogEvent> resignation(Term term, NodeLog log) {
+        return log.events().stream().filter(event -> event.is(LOST_LEAD))
+            .filter(event -> event.field(Field.EPOCH).equals(Optional.of(Integer.toString(term.epoch())))).findFirst();
+    }
+
+    /** A leader that runs resigns after 1.5 times the timeout for which its followers wait. One that took longer stood still. */
+    private static Optional<Absence> lateResignation(Absence open, NodeLog log) {
+        boolean resigns = log.release().filter(release -> !NEVER_RESIGNS.matcher(release).matches()).isPresent();
+        return open.lostTerm().filter(any -> resigns).flatMap(term -> resignation(term, log)
+            .filter(event -> event.first().millis() > term.last() + 2 * (term.successor().orElseThrow() - term.last())))
+            .map(event -> open.reportedAs(CauseKind.FROZEN, event));
+    }
+}
