@@ -1,0 +1,156 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CausesTest.assertHas;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
+import kraftaudit.written.Samples;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A fact has the same value in every command and in the case folder, for every capture of trouble that the tests have. */
+class OneValueTest {
+    @TempDir
+    private static Path work;
+
+    /** Those with a metadata log. */
+    static Stream<String> captures() throws IOException {
+        List<String> captures = new ArrayList<>(List.of(Samples.all().resolve("night-of-trouble").toString()));
+        for (Path folder : List.of(Path.of("src/test/causes"), Path.of("src/test/crashes"), Samples.all()
+            .resolve("emergencies"))) {
+            try (Stream<Path> files = Files.list(folder)) {
+                files.map(Path::toString).filter(name -> name.endsWith(".tar.xz")).sorted().forEach(captures::add);
+            }
+        }
+        return captures.stream();
+    }
+
+    private static JsonNode ask(String command, String capture) throws Exception {
+        Ran ran = Ran.run(command, "--format=json", capture);
+        return ran.out().startsWith("{") ? ran.json() : MissingNode.getInstance();
+    }
+
+    private static List<JsonNode> all(JsonNode answer, String outer, String inner) {
+        return answer.path(outer).valueStream().flatMap(part -> part.path(inner).valueStream()).toList();
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
+    }
+
+    private static List<String> column(Path csv, String name) throws IOException {
+        try (CSVParser rows = CSVFormat.RFC4180.builder().setHeader().get().parse(Files.newBufferedReader(csv))) {
+            return rows.stream().map(row -> row.get(name)).toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("captures")
+    void allOutputsAgree(String archive) throws Exception {
+        Path own = Files.createTempDirectory(work, "capture");
+        String capture = archive;
+        if (archive.endsWith(".tar.xz")) {
+            Captures.unpack(Path.of(archive), Files.createDirectory(own.resolve("nodes")));
+            capture = own.resolve("nodes").toString();
+        }
+        Path folder = own.resolve("case");
+        Ran audited = Ran.run("audit", "--format=json", "--output", folder.toString(), capture);
+        if (!Files.exists(folder)) {
+            assertHas(audited.out() + audited.err(), "text logs");
+            return;
+        }
+        JsonNode audit = audited.json();
+        List<JsonNode> diagnoses = audit.get("diagnoses").valueStream().toList();
+        List<JsonNode> incidents = all(ask("incidents", capture), "clusters", "incidents");
+        JsonNode partitions = ask("partitions", capture);
+        JsonNode logs = ask("logs", capture);
+        assertSameInCaseFolder(folder, diagnoses, incidents);
+        assertSameLosses(diagnoses, incidents, partitions, logs);
+        assertSameEndings(diagnoses, incidents, logs);
+        for (JsonNode diagnosis : diagnoses) {
+            assertSameOutage(diagnosis.get("summary").asText(), incidents);
+        }
+    }
+
+    private static void assertSameInCaseFolder(Path folder, List<JsonNode> diagnoses,
+        List<JsonNode> incidents) throws IOException {
+        Map.of("urgency", "urgency", "summary", "summary", "cause_kind", "causeKind")
+            .forEach((column, field) -> assertSameColumn(folder.resolve("diagnoses.csv"), column, diagnoses, field));
+        Map.of("kind", "kind", "planned", "planned", "from", "from", "until", "until", "summary", "summary", "partitions_offline",
+                "partitionsOffline")
+            .forEach((column, field) -> assertSameColumn(folder.resolve("incidents.csv"), column, incidents, field));
+    }
+
+    private static void assertSameColumn(Path csv, String column, List<JsonNode> entries, String field) {
+        assertEquals(entries.stream().map(entry -> entry.get(field).asText("")).toList(),
+            assertDoesNotThrow(() -> column(csv, column)), column);
+    }
+
+    private static void assertSameLosses(List<JsonNode> diagnoses, List<JsonNode> incidents, JsonNode partitions, JsonNode logs) {
+        List<JsonNode> grave = diagnoses.stream()
+            .filter(diagnosis -> List.of("ACT_NOW", "LOST").contains(diagnosis.get("urgency").asText())).toList();
+        List<String> named = grave.stream().flatMap(diagnosis -> texts(diagnosis.get("partitions")).stream()).toList();
+        for (JsonNode replica : all(partitions, "clusters", "replicas")) {
+            assertTrue(replica.get("lostAtLeast").asLong() == 0 || named.contains(replica.get("partition").asText()),
+                replica::toString);
+        }
+        partitions.path("diagnoses").forEach(diagnosis -> assertTrue(diagnoses.contains(diagnosis), diagnosis::toString));
+        boolean logged = logs.path("trouble").valueStream().anyMatch(trouble -> trouble.get("kind").asText().equals("TRUNCATED"));
+        if (logged && grave.stream().anyMatch(diagnosis -> diagnosis.get("urgency").asText().equals("LOST"))) {
+            incidents.forEach(incident -> assertFalse(incident.get("messages").asText("").contains("no longer tell"),
+                incident::toString));
+        }
+    }
+
+    /** An incident cites only what {@code logs} shows at the same line and time, and a kill is neither planned nor a shutdown. */
+    private static void assertSameEndings(List<JsonNode> diagnoses, List<JsonNode> incidents, JsonNode logs) {
+        List<JsonNode> events = all(logs, "nodes", "events");
+        for (JsonNode incident : incidents) {
+            for (JsonNode cause : incident.get("causes")) {
+                List<JsonNode> same = events.stream().filter(event -> event.get("file").equals(cause.get("file")))
+                    .filter(event -> event.get("timestamp").equals(cause.get("timestamp"))).toList();
+                assertFalse(same.isEmpty(), cause::toString);
+                assertFalse(incident.get("planned").asBoolean()
+                    && same.stream().anyMatch(event -> event.get("ending").asText().equals("VANISHED")), incident::toString);
+            }
+        }
+        diagnoses.stream().filter(diagnosis -> diagnosis.get("causeKind").asText().equals("KILLED"))
+            .flatMap(diagnosis -> diagnosis.get("causeNodes").valueStream())
+            .forEach(node -> assertTrue(hasProcessWithoutEnding(logs, node), "node " + node + " was not killed"));
+    }
+
+    private static boolean hasProcessWithoutEnding(JsonNode logs, JsonNode node) {
+        List<JsonNode> events = logs.get("nodes").valueStream().filter(log -> log.get("node").equals(node))
+            .flatMap(log -> log.get("events").valueStream()).filter(event -> event.get("kind").asText().startsWith("PROCESS_"))
+            .toList();
+        return events.isEmpty() || events.get(events.size() - 1).get("ending").isNull()
+            || events.stream().anyMatch(event -> event.get("ending").asText().equals("VANISHED"));
+    }
+
+    /** The number of offline partitions in a diagnosis is that of an incident. */
+    private static void assertSameOutage(String summary, List<JsonNode> incidents) {
+        Matcher outage = Pattern.compile("(\\d+) partitions? (?:was|were) offline").matcher(summary);
+        if (outage.find()) {
+            assertTrue(incidents.stream().anyMatch(incident -> incident.get("partitionsOffline").asText()
+                .equals(outage.group(1))),
+                summary);
+        }
+    }
+}
