@@ -69,9 +69,9 @@ class AnswersTest {
         Answers answers = answers("night-of-trouble");
         assertEquals("21 partitions are offline when the log ends, the first since 2026-12-17 09:12:18Z, if the last records "
             + "were committed: brokers 11 and 12 were shut down, broker 13 stopped sending heartbeats.", answers.headline());
-        assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.UNCERTAIN),
+        assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());
-        assertEquals(List.of("metrics-0"), answers.triage().diagnoses().get(2).partitions());
+        assertEquals(List.of("metrics-0"), answers.triage().diagnoses().get(3).partitions());
         assertTrue(answers.clusters().get(0).partitionLeaders().isMissing());
     }
 

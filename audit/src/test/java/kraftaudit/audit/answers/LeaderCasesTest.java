@@ -226,12 +226,12 @@ class LeaderCasesTest {
 
     @Test
     void epochsWithoutARecord() throws Exception {
-        assertEquals(List.of(), broken(WrittenCapture.of(withEpoch31(1, -1, 41, 1)).audit(folder)));
+        assertEquals(List.of("E13"), broken(WrittenCapture.of(withEpoch31(1, -1, 41, 1)).audit(folder)));
         AuditReport far = WrittenCapture.of(withEpoch31(1, -1, 4231, 1)).audit(folder);
         assertEquals("epoch 4231: the highest epoch with a record is 31: 4200 elections left none; quorum-state of node1 names "
             + "no leader for it; expected a LeaderChange record within 10 epochs", message(finding(far, "E09")));
         assertEquals(Severity.NOTE, finding(far, "E09").severity());
-        assertEquals(List.of("E09"), broken(WrittenCapture.of(withEpoch31(1, -1, Integer.MAX_VALUE, 1)).audit(folder)));
+        assertEquals(List.of("E09", "E13"), broken(WrittenCapture.of(withEpoch31(1, -1, Integer.MAX_VALUE, 1)).audit(folder)));
 
         AuditReport sample = Auditing.audit(kraftaudit.written.Samples.folder("lost-voter-change"), DEFAULT);
         assertEquals("epoch 2 has no record in any copy; epoch 3 follows epoch 1; quorum-state of node1, node4 names no leader "

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftaudit.audit.Captures;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -30,7 +30,6 @@ class OneValueTest {
     @TempDir
     private static Path work;
 
-    /** Those with a metadata log. */
     static Stream<String> captures() throws IOException {
         List<String> captures = new ArrayList<>(List.of(Samples.all().resolve("night-of-trouble").toString()));
         for (Path folder : List.of(Path.of("src/test/causes"), Path.of("src/test/crashes"), Samples.all()
@@ -63,20 +62,14 @@ class OneValueTest {
 
     @ParameterizedTest
     @MethodSource("captures")
-    void allOutputsAgree(String archive) throws Exception {
-        Path own = Files.createTempDirectory(work, "capture");
-        String capture = archive;
-        if (archive.endsWith(".tar.xz")) {
-            Captures.unpack(Path.of(archive), Files.createDirectory(own.resolve("nodes")));
-            capture = own.resolve("nodes").toString();
-        }
-        Path folder = own.resolve("case");
-        Ran audited = Ran.run("audit", "--format=json", "--output", folder.toString(), capture);
+    void allOutputsAgree(String capture) throws Exception {
+        Path folder = Files.createTempDirectory(work, "capture").resolve("case");
+        Ran audited = Ran.run("audit", "--output", folder.toString(), capture);
         if (!Files.exists(folder)) {
             assertHas(audited.out() + audited.err(), "text logs");
             return;
         }
-        JsonNode audit = audited.json();
+        JsonNode audit = new ObjectMapper().readTree(folder.resolve("report.json").toFile());
         List<JsonNode> diagnoses = audit.get("diagnoses").valueStream().toList();
         List<JsonNode> incidents = all(ask("incidents", capture), "clusters", "incidents");
         JsonNode partitions = ask("partitions", capture);
