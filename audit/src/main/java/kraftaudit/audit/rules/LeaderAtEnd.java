@@ -174,7 +174,8 @@ final class LeaderAtEnd {
             : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));
         return Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
-            .because("A leader needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. "
+            .because((quorum.voters().size() == 1 ? "Only that voter can become the leader. "
+                : "A leader needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Until there is one, no broker is fenced and no partition gets a new leader.")
             .needs(Action.start(quorum.down()));
     }
