@@ -14,6 +14,7 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 
 /** Why nodes were away. Clauses have no full stop. */
+@SuppressWarnings("exports")
 public final class AbsenceWords {
     private AbsenceWords() {
     }
