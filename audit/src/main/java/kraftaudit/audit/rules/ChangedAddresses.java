@@ -19,26 +19,26 @@ import kraftaudit.replay.nodes.WrongAddress;
 
 /** The part of H10 about a start with a changed address that did not work. No single line of a text log says so. */
 final class ChangedAddresses {
+    private static final String ADVICE = "Set advertised.listeners to addresses that the other brokers can reach, and restart.";
+
     private ChangedAddresses() {
     }
 
     static void check(ClusterInput input, Verdict verdict) {
         for (WrongAddress wrong : WrongAddress.of(input.textLogs())) {
             boolean lasts = wrong.corrected().isEmpty();
-            String found = "node " + wrong.node() + " started at " + LogWords.time(wrong.process().first()) + " with a changed "
-                + wrong.key() + ", and " + (wrong.key().equals(WrongAddress.ADVERTISED) ? "other brokers could not connect to it"
-                    : "could not reach the controllers");
+            String found = "node " + wrong.node() + " started at " + LogWords.time(wrong.process().first())
+                + " with other advertised.listeners than before, and the other brokers could not connect to it";
             List<Integer> ids = List.of(wrong.node());
+            String since = wrong.corrected().map(time -> " By " + LogWords.time(time) + " that was changed again.").orElse("");
             Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, IncidentWords.sentence(found)
-                    + wrong.corrected().map(time -> " It was running with another value at " + LogWords.time(time) + ".")
-                    .orElse(""))
+                + since)
                 .joining(symptoms(input.analysis(), wrong)).as(Assessment.Role.CAUSE).about(ids)
                 .at(wrong.process().first().millis()).blaming(new Blame(CauseKind.SETTING, ids))
-                .shownBy(List.of(wrong.calls().line().toString())).because("See " + wrong.calls().line() + ".");
+                .shownBy(List.of(wrong.calls().line().toString())).because("See " + wrong.calls().line() + ".")
+                .needs(lasts ? List.of(Action.of(Action.Type.CHECK, ids, ADVICE)) : List.of());
             verdict.broken(lasts ? Severity.IRREGULAR : Severity.NOTE, Where.nowhere(), "", "",
-                found + " (" + wrong.calls().line() + ")", List.of(!lasts ? assessment : assessment.needs(Action.of(
-                    Action.Type.CHECK, ids, "Set " + wrong.key()
-                        + " to an address that the other brokers can reach, and restart."))));
+                found + " (" + wrong.calls().line() + ")", List.of(assessment));
         }
     }
 

@@ -30,6 +30,9 @@ class AbsencesTest {
         .withZone(ZoneOffset.UTC);
     private static final Map<String, String> LINES = Map.of(
         "ready", "INFO [KafkaRaftServer nodeId=#] Kafka Server started",
+        "start", "INFO Registered kafka:type=kafka.Log4jController MBean",
+        "usual", "INFO KafkaConfig values: \n\tadvertised.listeners = PLAINTEXT://a:9092\n\tnode.id = #\n",
+        "other", "INFO KafkaConfig values: \n\tadvertised.listeners = PLAINTEXT://a:9099\n\tnode.id = #\n",
         "fetch", "INFO [RaftManager id=#] Disconnecting from node 1 due to request timeout.",
         "heartbeat", "INFO [NodeToControllerChannelManager id=# name=heartbeat] Disconnecting from node 1 due to request "
             + "timeout.",
@@ -91,5 +94,17 @@ class AbsencesTest {
         """)
     void itIsStillAwayAtTheEnd(CauseKind expected, CopyNotes.Kafka process, String lines) {
         assertEquals(expected, cause(Notice.Type.FAILURE, OptionalLong.empty(), process, lines));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lasts | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused
+        over  | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused; 11 40 fetch; 11 50 start; 11 51 usual; 11 52 ready
+        none  | 11 22 usual; 11 23 ready; 12 30 refused; 12 34 refused
+        none  | 11 22 other; 11 23 ready; 12 18 refused; 12 22 refused
+        """)
+    void aChangedAddressIsWrongIfNobodyConnectsAfterTheStart(String expected, String lines) {
+        List<WrongAddress> found = WrongAddress.of(logs("11 10 start; 11 11 usual; 11 12 ready; 11 21 start; " + lines));
+        assertEquals(expected, found.isEmpty() ? "none" : found.get(0).corrected().isEmpty() ? "lasts" : "over");
     }
 }
