@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.crash.Liveness;
@@ -17,6 +18,7 @@ import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Value;
 
 /** The history of each node of a cluster, and the terms of its leaders. */
 public final class Histories {
@@ -67,9 +69,11 @@ public final class Histories {
         List<Entity> elected = analysis.health().episodes().stream()
             .filter(episode -> episode.type() == Episode.Type.UNCLEAN_ELECTION).flatMap(episode -> episode.partition().stream())
             .filter(partition -> partitions.contains(partition.name())).toList();
-        boolean everStored = analysis.journal().changes().stream().anyMatch(change -> change.has(UNCLEAN))
-            || analysis.end().stream().flatMap(end -> end.entities(Kind.CONFIG)).anyMatch(config -> config.value(UNCLEAN)
-                .isGiven());
+        Stream<Value> changed = analysis.journal().changes().stream().filter(change -> change.has(UNCLEAN))
+            .flatMap(change -> Stream.of(change.of(UNCLEAN).before(), change.of(UNCLEAN).after()));
+        Stream<Value> kept = analysis.end().stream().flatMap(end -> end.entities(Kind.CONFIG))
+            .map(config -> config.value(UNCLEAN));
+        boolean everStored = Stream.concat(changed, kept).anyMatch(value -> value.toString().strip().equalsIgnoreCase("true"));
         List<ServerSettings> controllers = analysis.settings().values().stream().filter(ServerSettings::isController).toList();
         if (elected.isEmpty() || everStored
             || controllers.stream().anyMatch(file -> file.value(UNCLEAN).filter("true"::equalsIgnoreCase).isPresent())) {

@@ -113,7 +113,9 @@ final class EndRules {
         Nodes nodes = Nodes.of(analysis);
         boolean inIncident = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream())
             .anyMatch(absence -> absence.node() == node.id() && absence.lasts());
-        return !inIncident && node.liveness().isKnownDown() && !nodes.quorum().hasNoLeader()
+        boolean starting = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+            .anyMatch(process -> process.ending().isEmpty());
+        return !inIncident && !starting && node.liveness().isKnownDown() && !nodes.quorum().hasNoLeader()
             && node.last().filter(absence -> absence.cause() == CauseKind.STOPPED && absence.failedStarts().isEmpty()
                 && absence.ending().isPresent() && isOutlived(analysis, absence)).isPresent()
             && nodes.all().stream().anyMatch(id -> analysis.replicas().states().signs(id)

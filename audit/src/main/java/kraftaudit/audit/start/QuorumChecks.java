@@ -136,7 +136,7 @@ final class QuorumChecks {
         Set<String> registered = analysis.end().stream().flatMap(end -> Stream.of(Kind.CONTROLLER, Kind.BROKER)
             .flatMap(end::entities))
             .map(registration -> registration.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
-        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
+        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.processes().stream())
             .filter(process -> process.incarnations().stream().anyMatch(registered::contains))
             .anyMatch(process -> process.settings().map(QuorumChecks::controllers).equals(Optional.of(controllers(settings))));
     }

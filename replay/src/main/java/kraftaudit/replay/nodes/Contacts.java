@@ -75,8 +75,9 @@ final class Contacts {
      */
     Optional<FailedCalls> delay(int node, int leader, long time, boolean votesArrive) {
         List<FailedCalls> own = toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed).toList();
-        boolean connected = own.stream().allMatch(failed -> failed.timedOut()
-            && (votesArrive || failed.purpose() != Purpose.QUORUM));
+        boolean fetches = toControllersBy(node).map(Call::failed).noneMatch(failed -> failed.purpose() == Purpose.QUORUM
+            && failed.first().millis() < time && failed.last().millis() > time - SOON_MS);
+        boolean connected = own.stream().allMatch(FailedCalls::timedOut) && (votesArrive || fetches);
         return own.stream().findFirst().filter(any -> connected && othersMiss(leader, node, time));
     }
 

@@ -96,10 +96,9 @@ final class Stalls {
             return Optional.empty();
         }
         int leader = terms.get(begun - 1).leader();
-        boolean struggle = isStruggle(time);
-        return contacts.delay(open.node(), leader, time, struggle).map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls))
-            .or(() -> contacts.isolation(open.node(), leader, time).filter(any -> !struggle)
-                .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+        return contacts.delay(open.node(), leader, time, isStruggle(time))
+            .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls))
+            .or(() -> contacts.isolation(open.node(), leader, time).map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
     }
 
     /** A leader that has lost the lead logs its last events as slow, so only a line within the term counts. */

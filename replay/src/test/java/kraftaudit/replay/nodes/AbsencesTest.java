@@ -76,6 +76,7 @@ class AbsencesTest {
         SLOW_NETWORK | 11 97 heartbeat; 12 97 heartbeat
         NOT_SHOWN    | 11 97 heartbeat; 12 97 heartbeat; 1 99 busy
         NOT_SHOWN    | 11 97 fetch; 12 97 fetch
+        NOT_SHOWN    | 11 94 fetch; 11 97 heartbeat; 12 97 heartbeat
         """)
     void theSameProcessIsBackAtSecond110(CauseKind expected, String lines) {
         assertEquals(expected, cause(Notice.Type.STALL, OptionalLong.of(at(110)), CopyNotes.Kafka.UNKNOWN, lines));
