@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.files.ArchiveWriter;
 import kraftaudit.written.Samples;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchivePathsTest {
     @TempDir
     Path folder;
+    private String shared;
 
     /** An archive of all files below a folder. */
     private Path pack(String name, Path root) throws IOException {
@@ -32,6 +35,17 @@ class ArchivePathsTest {
         }
         return Files.write(folder.resolve(name), name.endsWith(".zip") ? writer.zip() : name.endsWith(".tar") ? writer.tar()
             : writer.tarGz());
+    }
+
+    /** Tests in another process unpack archives at the same time. */
+    @BeforeEach
+    void useOwnTemporaryFolder(@TempDir Path own) {
+        shared = System.setProperty("java.io.tmpdir", own.toString());
+    }
+
+    @AfterEach
+    void restoreTemporaryFolder() {
+        System.setProperty("java.io.tmpdir", shared);
     }
 
     private static List<String> temporary() throws IOException {
