@@ -32,12 +32,10 @@ import kraftaudit.audit.Lookup;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Triage;
-import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.answers.Recovering;
-import kraftaudit.audit.changes.Tables;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.explore.Scope;
 import kraftaudit.audit.explore.Story;
@@ -50,7 +48,6 @@ import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Search;
 import kraftaudit.gui.model.Session;
 import kraftaudit.reader.batch.RecordDetail;
-import kraftaudit.replay.access.AccessTable;
 import org.kordamp.ikonli.feather.Feather;
 
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */

@@ -9,7 +9,6 @@ import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
-import kraftaudit.reader.record.Digits;
 
 /** The sheets that open for the cursor or the selection: the description of the quorum, a recovery, and a note. */
 final class MomentActions {

@@ -25,7 +25,6 @@ import kraftaudit.audit.words.IncidentFactSheet;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
-import kraftaudit.reader.text.Entry;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;

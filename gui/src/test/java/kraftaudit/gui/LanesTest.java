@@ -21,7 +21,6 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Filter;
-import kraftaudit.reader.text.Entry;
 import kraftaudit.replay.Status;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;

@@ -29,8 +29,6 @@ import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Remembered;
 import kraftaudit.gui.model.Session;
-import kraftaudit.reader.text.Entry;
-import kraftaudit.reader.text.Export;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

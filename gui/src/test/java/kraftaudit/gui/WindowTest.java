@@ -3,6 +3,7 @@ package kraftaudit.gui;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
@@ -26,7 +27,6 @@ import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Viewport;
-import kraftaudit.reader.text.Entry;
 import kraftaudit.replay.Status;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;

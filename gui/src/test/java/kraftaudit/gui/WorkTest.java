@@ -23,7 +23,6 @@ import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.cli.Window;
 import kraftaudit.audit.files.ArchiveLimits;
-import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;

@@ -16,7 +16,6 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Clock;
 import kraftaudit.audit.timeline.Group;
