@@ -138,7 +138,8 @@ public final class TriageText {
                 ## About the commands
 
                 This folder is the repair, so the step that writes it is done. `COPIES` stands for the copies that
-                were audited. Run each command on the nodes that its step names, as Kafka's user or as root, in
+                were audited. The script needs Java 17, and `sh fix/fix.sh --dry-run STEP` previews a step.
+                Run each command on the nodes that its step names, as Kafka's user or as root, in
                 the folder above `fix`. Set `OLD` to a folder outside the log directories: whatever is saved or
                 moved aside goes there. If the script does not find a log directory, set `DATA` to it. Steps with
                 Kafka's tools need `KAFKA`, its installation. Any step can be run again with the same `OLD`. If the

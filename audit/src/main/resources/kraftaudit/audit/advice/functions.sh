@@ -57,9 +57,9 @@ is_directory() {
 }
 
 # locate NODE CLUSTER_ID DIRECTORY_ID PATH prints the log directory that was copied, if it is on this machine.
-# Whoever sets DATA may be practising on a copy, so the original path does not count then.
+# Whoever sets DATA for fix.sh may be practising on a copy, so the original path does not count then.
 locate() {
-  { echo "${DATA:-}"; [ -z "$3" ] || configured_directories; [ -n "${DATA:-}" ] || echo "$4"; } | while IFS= read -r dir; do
+  { echo "${DATA:-}"; [ -z "$3" ] || configured_directories; [ -n "${FIX:+${DATA:-}}" ] || echo "$4"; } | while IFS= read -r dir; do
     if is_directory "$dir" "$1" "$2" "$3"; then echo "$dir"; break; fi
   done
 }
