@@ -15,13 +15,17 @@ public record Offsets(List<Stretch> stretches) {
     public static final int ANY_EPOCH = -1;
 
     public Offsets {
-        stretches = joined(stretches);
+        stretches = isJoined(stretches) ? List.copyOf(stretches) : joined(stretches);
     }
 
     /** The offsets {@code [from, to)}, written in one leader epoch. */
     public record Stretch(int epoch, long from, long to) {
         private boolean overlaps(Stretch other) {
             return from < other.to && other.from < to;
+        }
+
+        private boolean isApartBefore(Stretch other) {
+            return epoch < other.epoch || epoch == other.epoch && to < other.from;
         }
 
         private boolean hasEpochOf(Stretch other) {
@@ -32,6 +36,16 @@ public record Offsets(List<Stretch> stretches) {
     /** The records at some offsets, whichever branch they belong to. */
     public static Offsets between(long from, long to) {
         return new Offsets(List.of(new Stretch(ANY_EPOCH, from, to)));
+    }
+
+    private static boolean isJoined(List<Stretch> stretches) {
+        for (int i = 0; i < stretches.size(); i++) {
+            Stretch next = stretches.get(i);
+            if (next.from() >= next.to() || i > 0 && !stretches.get(i - 1).isApartBefore(next)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static List<Stretch> joined(List<Stretch> stretches) {
@@ -57,20 +71,25 @@ public record Offsets(List<Stretch> stretches) {
     public Offsets plus(Offsets other) {
         return other.isEmpty() ? this : new Offsets(Stream.concat(stretches.stream(), other.stretches.stream()).toList());
     }
-
     public Offsets minus(Offsets other) {
+        if (isEmpty() || other.isEmpty()) {
+            return this;
+        }
         List<Stretch> left = stretches;
         for (Stretch taken : other.stretches) {
             List<Stretch> rest = new ArrayList<>();
             for (Stretch own : left) {
                 if (own.overlaps(taken) && own.hasEpochOf(taken)) {
-                    rest.add(new Stretch(own.epoch(), own.from(), taken.from()));
-                    rest.add(new Stretch(own.epoch(), taken.to(), own.to()));
+                    if (own.from() < taken.from()) {
+                        rest.add(new Stretch(own.epoch(), own.from(), taken.from()));
+                    }
+                    if (taken.to() < own.to()) {
+                        rest.add(new Stretch(own.epoch(), taken.to(), own.to()));
+                    }
                 } else {
                     rest.add(own);
                 }
             }
-            rest.removeIf(stretch -> stretch.from() >= stretch.to());
             left = rest;
         }
         return left.isEmpty() ? NONE : new Offsets(left);
