@@ -148,8 +148,13 @@ public final class QuorumSentences {
     /** The voters of a row are proven by their own record. Later records need a proof of their own. */
     private String unprovenTail(QuorumRow last) {
         long records = last.last().orElse(0) - cluster.report().cluster().provenEnd();
-        return records <= 0 ? "" : " Only the last " + (records > 1 ? Names.count(records, "record") : "record") + " of the log "
-            + (records > 1 ? "are not proven final, and they change" : "is not proven final, and it changes") + " no voter.";
+        if (records <= 0) {
+            return "";
+        } else if (records == 1) {
+            return " Only the last record of the log is not proven final, and it changes no voter.";
+        }
+        return " Only the last " + Names.count(records, "record")
+            + " of the log are not proven final, and they change no voter.";
     }
 
     private static String set(QuorumRow row) {

@@ -130,7 +130,12 @@ final class LoggedTrouble {
     private Optional<Urgency> urgency(LogTrouble trouble, boolean outdated) {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
-            case BLOCKED -> Optional.of(hasNewCredential(trouble) ? Urgency.OVER : outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
+            case BLOCKED -> {
+                if (hasNewCredential(trouble)) {
+                    yield Optional.of(Urgency.OVER);
+                }
+                yield Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
+            }
             case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble)
                 && !hasNewCredential(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || LogWords.isRestarted(trouble) ? Urgency.OVER : Urgency.UNCERTAIN);
