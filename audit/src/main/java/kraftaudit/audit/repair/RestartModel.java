@@ -12,7 +12,6 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
-import kraftaudit.audit.replicas.Why;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
@@ -76,7 +75,7 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
     /** A leader that came back from a crash can lack acknowledged messages, although Kafka calls its election clean. */
     private static boolean missedCrashedLeader(Analysis analysis, Leadership leadership, Replica replica) {
         long metadataEnd = analysis.replicas().node(replica.broker()).orElseThrow().metadataEnd();
-        return replica.why() == Why.DIVERGED && analysis.health().episodes().stream()
+        return analysis.health().episodes().stream()
             .anyMatch(down -> down.isFailure() && !down.isStall() && !down.lasts() && down.node() != replica.broker()
                 && leadership.replicas().contains(down.node()) && down.until(analysis.last()).offset() >= metadataEnd);
     }

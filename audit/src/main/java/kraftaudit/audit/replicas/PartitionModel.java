@@ -45,7 +45,9 @@ final class PartitionModel {
         List<ClusterAtEnd.Replica> assigned = leadership.replicas().stream().map(this::replica).toList();
         for (Replica aside : outlook.replicas()) {
             if (SET_ASIDE.contains(aside.why()) && !isRunning(aside.broker()) && aside.log().hasRecords()) {
-                leftovers.add(new Leftover(aside.broker(), aside.place(), logs.noted(aside, aside.log().end()), Offsets.NONE));
+                Offsets records = logs.noted(aside, aside.log().end());
+                Offsets committed = missedUncleanLeader(aside) ? records : Offsets.NONE;
+                leftovers.add(new Leftover(aside.broker(), aside.place(), records, committed));
             }
         }
         int leaderEpoch = partition.partitionState().leaderEpoch() < 0 ? Integer.MAX_VALUE
@@ -123,6 +125,8 @@ final class PartitionModel {
     }
 
     private boolean missedUncleanLeader(Replica replica) {
-        return replicas.elections().after(partition, replica).isPresent() || missedCrashedLeader.test(replica);
+        boolean mayHaveOtherBranch = replica.why() == Why.DIVERGED || SET_ASIDE.contains(replica.why());
+        return replicas.elections().after(partition, replica).isPresent()
+            || mayHaveOtherBranch && missedCrashedLeader.test(replica);
     }
 }

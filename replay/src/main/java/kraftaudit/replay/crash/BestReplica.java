@@ -36,9 +36,9 @@ public final class BestReplica {
             .anyMatch(loss -> loss.kind() == Loss.Kind.TRUNCATED && !loss.records().sharedWith(best).isEmpty());
     }
 
-    /** The brokers whose logs have exactly the records of the best one. */
+    /** The brokers whose logs have exactly the records of the best one. Such a log can be longer if it ends in a gap. */
     static List<Integer> complete(Partition partition, ReplicaLog best) {
-        return partition.replicas().stream().filter(replica -> replica.log().filter(log -> log.end() == best.end()
+        return partition.replicas().stream().filter(replica -> replica.log().filter(log -> log.end() >= best.end()
             && log.lacks(best.records()).isEmpty() && best.lacks(log.records()).isEmpty()).isPresent())
             .map(Replica::broker).toList();
     }

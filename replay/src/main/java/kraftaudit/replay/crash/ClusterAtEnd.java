@@ -111,9 +111,17 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
         return voters.isEmpty() || voters.stream().filter(ids::contains).count() > voters.size() / 2;
     }
 
-    /** Whether the stopped controllers have to be given the best log before anything can be said about a start. */
+    /**
+     * Whether a quorum can start with other leaders and ISRs than those here. The stopped controllers then have to be given the
+     * best log before anything can be said about a start.
+     */
     public boolean isUnsettled() {
-        return nodes.values().stream().anyMatch(node -> node.metadataLog() == MetadataLog.LACKS_DECISIONS && !node.isRunning());
+        boolean unfitMajority = !voters.isEmpty() && isMajority(stoppedWith(MetadataLog.UNFIT));
+        return !stoppedWith(MetadataLog.LACKS_DECISIONS).isEmpty() || unfitMajority && !partitions.isEmpty();
+    }
+
+    private List<Integer> stoppedWith(MetadataLog log) {
+        return nodes.values().stream().filter(node -> node.metadataLog() == log && !node.isRunning()).map(Node::id).toList();
     }
 
     public List<Integer> running() {

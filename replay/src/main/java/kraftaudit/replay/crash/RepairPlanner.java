@@ -48,7 +48,10 @@ public final class RepairPlanner {
     }
 
     private Repair plan() {
-        boolean unsettled = cluster.isUnsettled();
+        List<Integer> withLaterEpochs = progress.partitions().stream().flatMap(this::withLaterEpoch).toList();
+        // While the quorum runs, the copy of a broker can simply be newer than that of the metadata.
+        boolean wentBack = !withLaterEpochs.isEmpty() && !cluster.isMajority(cluster.running());
+        boolean unsettled = cluster.isUnsettled() || wentBack;
         if (stakes.isEmpty() && !unsettled) {
             return Repair.NONE;
         } else if (!stakes.unknown().isEmpty()) {
@@ -72,14 +75,14 @@ public final class RepairPlanner {
                 : hold(Obstacle.NO_MAJORITY, voters.stream().filter(node -> node.metadataLog() == MetadataLog.UNFIT)
                     .map(Node::id));
         }
-        List<Integer> ahead = Stream.concat(withLog(MetadataLog.AHEAD).map(Node::id),
-            progress.partitions().stream().flatMap(this::withLaterEpoch)).toList();
+        List<Integer> ahead = Stream.concat(withLog(MetadataLog.AHEAD).map(Node::id), withLaterEpochs.stream()).toList();
         if (!ahead.isEmpty()) {
             return hold(Obstacle.METADATA_BEHIND, ahead.stream());
         }
-        List<String> atStake = stakes.avoidable().stream().map(Loss::partition).distinct().toList();
-        atStake.forEach(name -> Gaps.of(progress.partition(name)).cuts().forEach(this::add));
-        return rescue(batch(atStake.stream().map(progress::partition).toList()), controllers);
+        List<String> electing = Stream.concat(stakes.avoidable().stream().map(Loss::partition),
+            progress.partitions().stream().filter(this::waitsInVain).map(Partition::name)).distinct().toList();
+        electing.forEach(name -> Gaps.of(progress.partition(name)).cuts().forEach(this::add));
+        return rescue(batch(electing.stream().map(progress::partition).toList()), controllers);
     }
 
     private void add(Step rescue) {
@@ -112,15 +115,15 @@ public final class RepairPlanner {
             .map(Replica::broker);
     }
 
-    private RepairBatch batch(List<Partition> atStake) {
+    private RepairBatch batch(List<Partition> electing) {
         SortedMap<String, RepairBatch.Election> elections = new TreeMap<>();
         SortedSet<String> topics = new TreeSet<>();
-        Stream.concat(atStake.stream(), progress.partitions().stream().filter(this::waitsInVain)).forEach(partition -> {
+        for (Partition partition : electing) {
             List<Integer> complete = complete(partition);
             List<Integer> returning = complete.stream().filter(this::returns).toList();
             elections.put(partition.name(), new RepairBatch.Election(returning.isEmpty() ? complete : returning, true));
             topics.add(partition.topic());
-        });
+        }
         return new RepairBatch(elections, topics);
     }
 
@@ -129,7 +132,7 @@ public final class RepairPlanner {
         return !held.isEmpty() && !cluster.isLed(partition)
             && partition.replicas().stream().allMatch(replica -> replica.log().isPresent())
             && progress.leaders(partition, RepairBatch.NONE, this::returns).contains(Leadership.NONE)
-            && complete(partition).stream().anyMatch(this::returns);
+            && complete(Gaps.of(partition).partition()).stream().anyMatch(this::returns);
     }
 
     /**

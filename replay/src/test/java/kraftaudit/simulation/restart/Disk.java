@@ -32,6 +32,7 @@ final class Disk {
         copy.highWatermark = highWatermark;
         copy.checkpoint = checkpoint;
         copy.notedEpoch = notedEpoch;
+        copy.missedUncleanLeader = missedUncleanLeader;
         return copy;
     }
 
