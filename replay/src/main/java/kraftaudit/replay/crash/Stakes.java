@@ -36,9 +36,8 @@ public record Stakes(List<Loss> avoidable, List<Loss> unavoidable, List<Loss> un
             Optional<Gaps> joined = Optional.of(partition).filter(any -> !cluster.isLed(partition)).map(Gaps::of);
             Optional<Replica> best = joined.map(Gaps::partition).flatMap(BestReplica::of);
             Offsets kept = best.flatMap(Replica::log).map(ReplicaLog::records).orElse(Offsets.NONE);
-            List<Loss> needless = losses.stream()
-                .filter(loss -> loss.kind() != Loss.Kind.GAP && !loss.records().sharedWith(kept).isEmpty())
-                .filter(loss -> loss.leader() != Leadership.NONE && partition.replica(loss.leader()).log().isPresent()).toList();
+            boolean cutsGaps = joined.filter(gaps -> !gaps.cuts().isEmpty()).isPresent();
+            List<Loss> needless = losses.stream().filter(loss -> isAvoidable(loss, partition, kept, cutsGaps)).toList();
             avoidable.addAll(needless);
             List<Loss> rest = needless.isEmpty() ? losses : underBest(joined.orElseThrow(), best.orElseThrow());
             rest.stream().filter(loss -> !loss.isDoubt()).forEach(unavoidable::add);
@@ -46,6 +45,18 @@ public record Stakes(List<Loss> avoidable, List<Loss> unavoidable, List<Loss> un
             rest.stream().filter(loss -> loss.isDoubt() && !losses.contains(loss)).forEach(unknown::add);
         }
         return new Stakes(avoidable, unavoidable, unknown);
+    }
+
+    /**
+     * @param kept     the records of the best replica
+     * @param cutsGaps whether the repair cuts logs at their gaps, so that no follower has records that its leader skips
+     */
+    private static boolean isAvoidable(Loss loss, Partition partition, Offsets kept, boolean cutsGaps) {
+        if (loss.kind() == Loss.Kind.GAP || loss.leader() == Leadership.NONE) {
+            return false;
+        }
+        return partition.replica(loss.leader()).log().map(leader -> cutsGaps ? kept.plus(leader.gaps()) : kept)
+            .filter(protectable -> !loss.records().sharedWith(protectable).isEmpty()).isPresent();
     }
 
     private static List<Loss> underBest(Gaps joined, Replica best) {

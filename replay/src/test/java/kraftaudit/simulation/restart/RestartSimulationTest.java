@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RestartSimulationTest {
@@ -19,6 +20,19 @@ class RestartSimulationTest {
         RestartCampaign.Summary summary = RestartCampaign.run(0, HISTORIES);
         assertEquals(List.of(), summary.faults());
         assertEquals(EnumSet.allOf(Trial.Ending.class), summary.endings().keySet());
+    }
+
+    /** Combinations of faults that are too rare for the histories above. */
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "84887, most voters have an unfit metadata log",
+        "45358, only a folder that waits for deletion has an acknowledged message",
+        "43707, the metadata has gone back and no replica is short",
+        "106722, the complete replica that returns ends in a gap",
+        "189915, the replica that returns is complete once a gap is cut from the one that is held back",
+        "427624, every replica has a gap that another one can fill"})
+    void rareHistoriesLoseNothingEither(long seed, String faults) {
+        assertEquals(List.of(), RestartCampaign.run(seed, 1).faults(), faults);
     }
 
     @ParameterizedTest
