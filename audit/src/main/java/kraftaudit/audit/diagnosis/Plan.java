@@ -64,7 +64,9 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
 
     /** What the script needs beside it. */
     public List<Attachment> files() {
-        return actions.stream().flatMap(action -> action.tasks().stream()).flatMap(task -> task.files().stream()).distinct()
-            .toList();
+        Map<String, Attachment> byName = new LinkedHashMap<>();
+        actions.stream().flatMap(action -> action.tasks().stream()).flatMap(task -> task.files().stream())
+            .forEach(file -> byName.putIfAbsent(file.name(), file));
+        return List.copyOf(byName.values());
     }
 }

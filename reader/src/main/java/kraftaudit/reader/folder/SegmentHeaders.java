@@ -73,8 +73,9 @@ public final class SegmentHeaders implements AutoCloseable {
             long low = 0;
             long useful = 0;
             long high = index.length() / INDEX_ENTRY;
-            // The index of a running broker ends in zeros; any other is settled by its last entry.
-            for (long at = high - 1; low < high; at = (low + high) >>> 1) {
+            // The last entry settles it, unless the index is that of an active segment and ends in megabytes of zeros. The search
+            // then goes up from the start, because every page that it touches among them has to be read.
+            for (long at = high - 1; low < high; at = Math.min(2 * low, (low + high) >>> 1)) {
                 long entry = entry(index, at);
                 if ((int) entry > 0 && (int) entry < length && base + (entry >> 32) < wanted) {
                     low = at + 1;

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
+import kraftaudit.reader.folder.ListedFolder;
+import kraftaudit.reader.folder.PartitionListing;
 import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
@@ -30,6 +32,7 @@ public final class Disk {
     private final Map<FileKind, List<CapturedFile>> byKind;
     private final boolean hasLog;
     private final Map<String, RecoveredLog> listedLogs = new HashMap<>();
+    private Optional<List<ListedFolder>> listing;
     private DiskContents contents;
     private CrashedFolders crashed;
 
@@ -107,6 +110,15 @@ public final class Disk {
 
     public boolean stoppedInOrder() {
         return byKind.containsKey(FileKind.CLEAN_SHUTDOWN);
+    }
+
+    /** The folders as {@code collect} listed them; empty if there is no listing, or it is cut or malformed. */
+    @SuppressWarnings("exports")
+    public synchronized Optional<List<ListedFolder>> listing() {
+        if (listing == null) {
+            listing = all(FileKind.PARTITION_LISTING).stream().findFirst().flatMap(PartitionListing::read);
+        }
+        return listing;
     }
 
     public synchronized DiskContents contents() {

@@ -16,7 +16,6 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.folder.ListedFolder;
-import kraftaudit.reader.folder.PartitionListing;
 import kraftaudit.reader.folder.RecoveredLog;
 
 /**
@@ -43,7 +42,7 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
         boolean clean = disk.stoppedInOrder();
         if (disk.all(FileKind.TOPIC_DIRECTORY).isEmpty()) {
             return disk.all(FileKind.PARTITION_LISTING).stream().findFirst()
-                .map(listing -> ofListing(listing, offsets, clean, verified))
+                .map(listing -> ofListing(listing, disk.listing(), offsets, clean, verified))
                 .orElse(new DiskContents(List.of(), List.of(), offsets, false, Optional.empty()));
         }
         FolderReading.Parsed parsed = new FolderReading.Parsed();
@@ -82,9 +81,8 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
         }
     }
 
-    private static DiskContents ofListing(CapturedFile listing, OffsetCheckpoints offsets, boolean clean,
-        Map<String, RecoveredLog> verified) {
-        Optional<List<ListedFolder>> listed = PartitionListing.read(listing);
+    private static DiskContents ofListing(CapturedFile listing, Optional<List<ListedFolder>> listed, OffsetCheckpoints offsets,
+        boolean clean, Map<String, RecoveredLog> verified) {
         if (listed.isEmpty()) {
             return new DiskContents(List.of(), List.of(), offsets, false, Optional.of(listing));
         }

@@ -22,7 +22,6 @@ import kraftaudit.reader.capture.FileNames;
 import kraftaudit.reader.folder.DirectoryNotes;
 import kraftaudit.reader.folder.ListedFolder;
 import kraftaudit.reader.folder.OpenFile;
-import kraftaudit.reader.folder.PartitionListing;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.PartitionFolder;
@@ -42,7 +41,7 @@ public final class DirectoryFiles {
     public DirectoryFiles(Disk disk) {
         this.disk = disk;
         notes = file(FileKind.COPY_NOTES).map(DirectoryNotes::read);
-        listing = file(FileKind.PARTITION_LISTING).flatMap(PartitionListing::read).orElse(List.of());
+        listing = disk.listing().orElse(List.of());
         listing.forEach(folder -> listed.put(folder.name(), folder));
     }
 
