@@ -111,7 +111,7 @@ final class PlanCommand extends CaptureCommand {
         boolean writes = made.loss().none() || acceptLoss;
         if (writes) {
             try (OutputFolder writing = OutputFolder.openNew(folder.get(), input().paths())) {
-                RecoveredFolders.write(writing, made);
+                RecoveredFolders.writeWithShortPlan(writing, made);
                 writing.commit();
             }
         }

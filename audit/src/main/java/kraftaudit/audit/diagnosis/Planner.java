@@ -116,8 +116,8 @@ final class Planner {
         if (!starts || has(Type.PLACE_RECOVERED_LOG) || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
             return Optional.empty();
         }
-        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node, and join "
-            + "their files verified.txt on any machine. There, the second command says whether you can start.", List.of(),
+        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node. Then "
+            + "concatenate their verified.txt files on any machine and run the second, which says whether you can start.", List.of(),
             changes.stream().map(Task::verification).toList()));
     }
 

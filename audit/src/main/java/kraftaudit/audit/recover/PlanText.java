@@ -1,7 +1,9 @@
 package kraftaudit.audit.recover;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,6 +12,9 @@ import kraftaudit.audit.quote.Quote;
 
 /** The plan for people: numbered steps with the commands to paste, in Markdown that reads well as plain text. */
 public final class PlanText {
+    /** The page with the whole plan, beside a PLAN.md that has only the steps. */
+    static final String DETAILS = "DETAILS.md";
+
     private static final int WIDTH = 120;
     /** How many lost changes are listed. The plan as JSON has more. */
     private static final int SHOWN = 20;
@@ -25,9 +30,35 @@ public final class PlanText {
         return new PlanText().write(plan, Guide.of(plan));
     }
 
-    private String write(RecoveryPlan plan, Guide guide) {
+    /** The steps without the settings that they name, so that the length hardly depends on the number of voters. */
+    static String onlySteps(RecoveryPlan plan) {
+        return new PlanText().writeSteps(plan, Guide.of(plan));
+    }
+
+    private String writeSteps(RecoveryPlan plan, Guide guide) {
+        title(plan);
+        say("First read " + DETAILS + " up to its steps. It says what is lost, and which variables the commands need. It also "
+            + "has the way back.");
+        guide.steps().stream().map(PlanText::withoutSettings).forEach(this::step);
+        return text.toString();
+    }
+
+    private static Guide.Step withoutSettings(Guide.Step step) {
+        List<Guide.Part> parts = new ArrayList<>(step.parts());
+        if (parts.removeIf(part -> part.kind() == Guide.Kind.SETTINGS)) {
+            String words = parts.get(0).text() + " " + DETAILS + " has the lines for this step.";
+            parts.set(0, new Guide.Part(Guide.Kind.WORDS, OptionalInt.empty(), words));
+        }
+        return new Guide.Step(step.number(), step.title(), step.nodes(), parts);
+    }
+
+    private void title(RecoveryPlan plan) {
         heading("# How to bring back the quorum of cluster " + Quote.markdown(plan.clusterId()));
         Sentences.warnings(plan).forEach(warning -> say(Quote.markdown(warning.replace("`", ""))));
+    }
+
+    private String write(RecoveryPlan plan, Guide guide) {
+        title(plan);
         say(Sentences.result(plan, Quote::markdown));
         Sentences.loss(plan, Quote::markdown).forEach(this::say);
         if (!plan.loss().changes().isEmpty()) {

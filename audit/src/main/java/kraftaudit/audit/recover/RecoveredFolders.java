@@ -13,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Attachment;
@@ -54,8 +55,19 @@ public final class RecoveredFolders {
 
     /** Writes everything and reads the logs back; the caller commits. */
     public static void write(OutputFolder folder, RecoveryPlan plan) throws OutputRefused, RecoveryRefused {
+        write(folder, plan, List.of(Map.entry("PLAN.md", PlanText.markdown(plan))));
+    }
+
+    /** The same, but PLAN.md begins with the steps and stays short, and a second page has the whole text. */
+    public static void writeWithShortPlan(OutputFolder folder, RecoveryPlan plan) throws OutputRefused, RecoveryRefused {
+        write(folder, plan, List.of(Map.entry("PLAN.md", PlanText.onlySteps(plan)),
+            Map.entry(PlanText.DETAILS, PlanText.markdown(plan))));
+    }
+
+    private static void write(OutputFolder folder, RecoveryPlan plan, List<Map.Entry<String, String>> pages)
+        throws OutputRefused, RecoveryRefused {
         try {
-            new RecoveredFolders(folder, plan).write();
+            new RecoveredFolders(folder, plan).write(pages);
         } catch (SourceUnreadable failure) {
             throw RecoveryRefused.input(failure.getMessage());
         }
@@ -66,7 +78,7 @@ public final class RecoveredFolders {
         return "node" + nodeId;
     }
 
-    private void write() throws OutputRefused, RecoveryRefused {
+    private void write(List<Map.Entry<String, String>> pages) throws OutputRefused, RecoveryRefused {
         for (NewVoter voter : plan.voters()) {
             log(voter);
         }
@@ -88,7 +100,9 @@ public final class RecoveredFolders {
         for (Attachment needed : guide.files()) {
             file(needed.name(), needed::writeTo);
         }
-        file("PLAN.md", text(PlanText.markdown(plan)));
+        for (Map.Entry<String, String> page : pages) {
+            file(page.getKey(), text(page.getValue()));
+        }
         file("manifest.json", text(Json.write(manifest(source))));
         for (NewVoter voter : plan.voters()) {
             folder.rename(unfinished(voter), folderName(voter.voter().id()) + "/" + METADATA_FOLDER);

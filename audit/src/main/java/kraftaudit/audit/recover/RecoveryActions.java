@@ -81,9 +81,8 @@ final class RecoveryActions {
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
         }
-        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Put a copy of the folder that `recover --output` wrote at "
-            + "RECOVERED, and set the variables above. Its script deletes nothing, and `--dry-run` before the number of a step "
-            + "shows what it would do."));
+        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Set the variables, and copy the folder that `--output` wrote to "
+            + "RECOVERED. Its script deletes nothing, and `--dry-run` before the number of a step shows what it would do."));
     }
 
     /** @param keptDown the brokers whose folders have to be saved or repaired */

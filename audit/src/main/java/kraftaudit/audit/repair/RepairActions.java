@@ -53,8 +53,8 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. They go to OLD, where kafka-dump-log.sh --print-data-log reads "
-            + "them, and they return to their topic only if they are produced again.";
+        String text = "Save the messages that Kafka cannot keep. They are copied to files in OLD, which kafka-dump-log.sh "
+            + "--print-data-log reads. If you want them back in their topics, produce them again after the start.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " A log with a gap is cut there, so that its broker fetches the rest again.";
         }

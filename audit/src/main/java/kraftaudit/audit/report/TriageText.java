@@ -9,6 +9,7 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Triage;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
@@ -128,7 +129,9 @@ public final class TriageText {
         List<Diagnosis> pressing = answers.triage().diagnoses().stream().filter(one -> one.urgency().isPressing()).toList();
         paragraph(text, pressing.isEmpty() ? "" : "**" + pressing.get(0).urgency().label() + "** ", answers.lead());
         for (PlanStep step : answers.triage().plan()) {
-            paragraph(text, "**" + step.number() + ".** ", step.text());
+            boolean wroteThis = step.action().equals(Action.Type.WRITE_SCRIPT.name());
+            paragraph(text, "**" + step.number() + ".** ",
+                step.text() + (wroteThis ? " You are reading this in that folder, so the command has already been run." : ""));
             for (String command : step.commands()) {
                 text.append("    ").append(Quote.visible(NextCommand.filled(command, paths))).append("\n\n");
             }
@@ -137,13 +140,13 @@ public final class TriageText {
             text.append("""
                 ## About the commands
 
-                This folder is the repair, so the step that writes it is done. `COPIES` stands for the copies that
-                were audited. The script needs Java 17, and `sh fix/fix.sh --dry-run STEP` previews a step.
-                Run each command on the nodes that its step names, as Kafka's user or as root, in
-                the folder above `fix`. Set `OLD` to a folder outside the log directories: whatever is saved or
-                moved aside goes there. If the script does not find a log directory, set `DATA` to it. Steps with
-                Kafka's tools need `KAFKA`, its installation. Any step can be run again with the same `OLD`. If the
-                script prints STOPPED, do not go on.
+                Run each command on the nodes that its step names, as Kafka's user or as root, in the folder above
+                `fix`. The script needs Java 17. Set `OLD` to a folder outside the log directories: whatever is
+                saved or moved aside goes there. If the script does not find a log directory, set `DATA` to it.
+                `COPIES` stands for the copies that were audited.
+
+                `sh fix/fix.sh --dry-run STEP` previews a step, and any step can be run again with the same `OLD`.
+                If the script prints STOPPED, do not go on.
 
                 """);
         }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
@@ -142,8 +143,9 @@ final class MissingMessages {
         if (losses == committed || losses == ifCrashed) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
                 + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
-                .needs(Action.of(Action.Type.CHECK, "If a backup or another disk has more of " + Names.some(names.stream())
-                    + ", add it and repeat the audit before these brokers start."));
+                .needs(Action.of(Action.Type.CHECK, "If a backup or another disk may have the missing messages of "
+                    + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(), "partition"))
+                    + ", add it to the copies and repeat the audit before the brokers start."));
         }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");

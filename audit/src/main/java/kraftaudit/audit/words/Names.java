@@ -77,6 +77,6 @@ public final class Names {
     /** Such as {@code orders-0, orders-1 and 7 more}. */
     public static String some(Stream<String> names) {
         List<String> all = names.distinct().toList();
-        return all.size() <= 3 ? English.and(all) : English.list(all.subList(0, 2)) + " and " + (all.size() - 2) + " more";
+        return all.size() <= 3 ? English.and(all) : English.list(all.subList(0, 2)) + " and " + number(all.size() - 2) + " more";
     }
 }

@@ -49,3 +49,4 @@ case ${1:-} in
 @CASES@
   *) echo "usage: sh $0 [--dry-run] STEP, where STEP is one of: @NUMBERS@" >&2; exit 2 ;;
 esac
+case $DRY_RUN$1 in [0-9]*) echo "Step $1 is done here." >&2 ;; esac

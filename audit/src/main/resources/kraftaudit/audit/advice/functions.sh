@@ -157,9 +157,20 @@ all_verified() {
   said=$(tr -d '\r')
   missing=$(for name in "$@"; do
     case $said in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
-  done | sed 's/node/ /' | sort -nu | tr -d '\n')
-  [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes:$missing"
+  done | sed 's/node//' | sort -nu)
+  [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
   echo 'The repair is complete; start the nodes.'
+}
+
+# id_ranges 1 2 3 7 prints "1 to 3, 7".
+id_ranges() {
+  while [ $# -gt 0 ]; do
+    first=$1
+    while [ "${2:-}" = $(($1 + 1)) ]; do shift; done
+    if [ "$1" = "$first" ]; then printf %s "$1"; else printf '%s to %s' "$first" "$1"; fi
+    shift
+    [ $# -eq 0 ] || printf ', '
+  done
 }
 
 # The path of one of Kafka's scripts. Confluent's have no ending.

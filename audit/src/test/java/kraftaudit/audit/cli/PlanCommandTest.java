@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
-import kraftaudit.audit.Captures;
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.audit.Captures;
+import kraftaudit.audit.recover.PrintedPlan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,14 +28,18 @@ class PlanCommandTest {
 
     /** Two of the three controllers have lost their logs, so what the third lacks is unknown. */
     @Test
-    void aLostQuorumGetsItsRecoveryWithoutNamingTheVoters() {
+    void aLostQuorumGetsItsRecoveryWithoutNamingTheVoters() throws IOException {
         String capture = Captures.folder("stale-survivor").toString();
         assertTrue(Ran.run("plan", capture).flat().contains("The new voters are controllers 1, 2 and 3."));
         Path fix = folder.resolve("fix");
         assertEquals(ExitCode.FINDINGS, Ran.run("plan", capture, "--output", fix.toString()).code());
         assertFalse(Files.exists(fix));
         assertEquals(ExitCode.NOTHING, Ran.run("plan", capture, "--output", fix.toString(), "--accept-loss").code());
-        assertTrue(Files.isDirectory(fix.resolve("node3/__cluster_metadata-0")) && Files.exists(fix.resolve("PLAN.md")));
+        assertTrue(Files.isDirectory(fix.resolve("node3/__cluster_metadata-0")));
+        List<String> lines = Files.readAllLines(fix.resolve("PLAN.md"));
+        assertTrue(lines.size() <= 40 && lines.subList(0, 10).stream().anyMatch(line -> line.startsWith("1. ")), lines::toString);
+        assertEquals(PrintedPlan.read(fix.resolve("DETAILS.md")).steps().stream().map(PrintedPlan.Step::command).toList(),
+            PrintedPlan.read(fix.resolve("PLAN.md")).steps().stream().map(PrintedPlan.Step::command).toList());
     }
 
     /** No replica had all of orders-1. The one that has led since lacks two messages in the middle. */
