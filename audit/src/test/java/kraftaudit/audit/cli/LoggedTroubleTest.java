@@ -194,6 +194,22 @@ class LoggedTroubleTest {
         assertTrue(ran.flat().startsWith("UNCERTAIN Only a text log says this") && !ran.out().contains("What to do"), ran.out());
     }
 
+    /** The lines are those of Kafka's ConfigAdminManager. The value never reached the metadata. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Invalid value x for configuration num.io.threads: Not a number of type INT",
+        "Dynamic thread count update validation failed for num.io.threads=64, value should not be greater than double"})
+    void aRefusedChangeOfASettingIsNoTrouble(String why) throws IOException {
+        String error = "[2026-12-25 21:25:42,000] ERROR [ConfigAdminManager[nodeId=1]: %s (kafka.server.ConfigAdminManager)\n"
+            + "org.apache.kafka.common.config.ConfigException: " + why + "\n";
+        Ran ran = auditWith(FULL_DISK.resolve("logs/server.log.xz"),
+            text -> text.substring(0, text.indexOf('\n', text.indexOf("Kafka Server started")) + 1)
+                + error.formatted("validation of configProps {ssl.key.password=s3cret} for broker 1 failed with exception")
+                + error.formatted("Error preprocessing incrementalAlterConfigs request on broker 1"));
+        assertFalse(ran.out().contains("[H10"), ran.out());
+        String events = Ran.run("logs", "--format=csv", folder.toString()).out();
+        assertTrue(events.contains("SETTING_REQUEST_REFUSED") && !events.contains("s3cret"), events);
+    }
+
     @Test
     void anUnknownErrorIsNoAllClear() throws IOException {
         Ran ran = forge("ERROR The capacitor is empty (kafka.Flux)");

@@ -159,9 +159,15 @@ public final class LogScanner {
         if (message != null && message.known().role() == Role.LIFE) {
             acceptLife(run, message);
         } else if (message == null ? warning : !isSlightlyAhead(message, text)) {
-            burst = record(run, from, message, entry.thrown().isEmpty() ? null : catalogue.reason(entry.thrown()));
+            boolean hasReason = !entry.thrown().isEmpty() && !isRefusedRequest(message);
+            burst = record(run, from, message, hasReason ? catalogue.reason(entry.thrown()) : null);
         }
         finder.clientText.accept(entry, from, burst);
+    }
+
+    /** The exception is then about a value that somebody asked for, and says nothing about the node's own settings. */
+    private static boolean isRefusedRequest(Match message) {
+        return message != null && message.known().id().equals("SETTING_REQUEST_REFUSED");
     }
 
     /** Kafka warns of a timestamp that is ahead by a millisecond. That delays retention by as much, and blocks nothing. */
