@@ -29,6 +29,21 @@ public record Entry(Writer writer, Origin origin, long line, Stamp stamp, Level 
         return Sniffer.OTHER_PROGRAMS.stream().anyMatch(logger::startsWith);
     }
 
+    /** The characters of its texts, and never more than it took in the file. */
+    public int length() {
+        int length = message.length() + logger.length() + 1;
+        for (String lines : more) {
+            length += lines.length();
+        }
+        for (Thrown exception : thrown) {
+            length += exception.message().length();
+            for (String frames : exception.frames()) {
+                length += frames.length();
+            }
+        }
+        return length;
+    }
+
     /** The name of the class that logged it, without its package. */
     public String simpleLogger() {
         return Heads.simpleName(logger);

@@ -3,7 +3,6 @@ package kraftaudit.replay.lives;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.reader.text.Entry;
-import kraftaudit.reader.text.Thrown;
 
 /**
  * Finds the entries of one writer that a client could have forged. The coordinators print group ids and transactional ids as they
@@ -47,7 +46,7 @@ final class ClientText {
             waiting.forEach(Burst::doubt);
             waiting.clear();
         }
-        left -= length(entry);
+        left -= entry.length();
         if (left < 0) {
             waiting.clear();
         }
@@ -63,20 +62,5 @@ final class ClientText {
             }
         }
         return true;
-    }
-
-    /** Never more than the entry took in the file. */
-    private static int length(Entry entry) {
-        int length = entry.message().length() + entry.logger().length() + 1;
-        for (String more : entry.more()) {
-            length += more.length();
-        }
-        for (Thrown thrown : entry.thrown()) {
-            length += thrown.message().length();
-            for (String frames : thrown.frames()) {
-                length += frames.length();
-            }
-        }
-        return length;
     }
 }

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 final class CutTails {
     private static final String FOLLOWS = "Added fetcher to broker ";
     private static final String TRUNCATING = "Truncating to offset ";
-    private static final Pattern LOG_END =
-        Pattern.compile("[( ]([\\w.-]{1,260}) -> InitialFetchState\\([^>]{1,400}?,[0-9]{1,10},([0-9]{1,18})\\)");
+    /** It follows the name of a partition. */
+    private static final Pattern LOG_END = Pattern.compile(" -> InitialFetchState\\([^>]{1,400}?,[0-9]{1,10},([0-9]{1,18})\\)");
+    private static final int LONGEST_NAME = 260;
     private static final int MOST_PARTITIONS = 200_000;
 
     private final Map<String, Long> ends = new HashMap<>();
@@ -29,7 +30,9 @@ final class CutTails {
             if (ends.size() >= MOST_PARTITIONS) {
                 ends.clear();
             }
-            LOG_END.matcher(entry).results().forEach(end -> ends.put(end.group(1), Long.parseLong(end.group(2))));
+            for (Matcher end = LOG_END.matcher(entry); end.find();) {
+                ends.put(nameBefore(entry, end.start()), Long.parseLong(end.group(1)));
+            }
         } else if (entry.startsWith(TRUNCATING, from)) {
             Matcher cut = LoadedWatermarks.TRUNCATION.matcher(entry);
             Long end = cut.matches() ? ends.remove(cut.group(1)) : null;
@@ -39,5 +42,13 @@ final class CutTails {
             }
         }
         return Optional.empty();
+    }
+
+    private static String nameBefore(String entry, int end) {
+        int start = end;
+        while (start > Math.max(0, end - LONGEST_NAME) && entry.charAt(start - 1) != ' ' && entry.charAt(start - 1) != '(') {
+            start--;
+        }
+        return entry.substring(start, end);
     }
 }

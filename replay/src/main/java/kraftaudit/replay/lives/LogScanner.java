@@ -65,7 +65,11 @@ public final class LogScanner {
      */
     public static ScannedFile scan(String name, InputStream in, int files) {
         LogScanner scanner = new LogScanner(name, new EventBudget(files));
-        EntryReader.Tally tally = EntryReader.read(in, scanner::accept);
+        EntryReader.Tally tally;
+        try (EntryQueue queue = new EntryQueue(scanner::accept)) {
+            tally = EntryReader.read(in, queue);
+            queue.finish();
+        }
         scanner.runs.forEach(Run::compact);
         scanner.dropOtherPrograms();
         return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), tally.notUnderstood(), tally.shortened(),
