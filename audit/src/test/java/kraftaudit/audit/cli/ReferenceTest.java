@@ -49,7 +49,7 @@ class ReferenceTest {
 
             `kraft-audit COMMAND --help` shows the same. [Commands](commands.md) says which one answers which question \
             and lists the
-            exit codes. [Input](input.md) explains PATHs, moments and zones, and [Formats](formats.md) the columns.
+            exit codes and the forms of a moment. [Formats](formats.md) has the columns.
 
             | group | commands |
             |---|---|

@@ -1,19 +1,17 @@
 package kraftaudit.audit.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.GeneratedPage;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;
-import kraftaudit.written.Samples;
 import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +19,18 @@ class BehaviourTest {
     @Test
     void theManualHasTheTable() throws IOException {
         String table = Stream.of(Behaviour.values()).map(Behaviour::row).collect(Collectors.joining("\n"));
-        assertTrue(Files.readString(Samples.all().resolveSibling("docs/starting.md")).contains(table), table);
+        GeneratedPage.check("releases.md", """
+            # Kafka releases
+
+            <!-- BehaviourTest writes this page from Behaviour. -->
+
+            The types, ranges and defaults of settings are taken from the jars of each release. A newer release is treated as
+            the newest known one. Advice follows the node's release, and is safe for all of them where that is unknown.
+            The [checks of a start](starting.md) use these differences:
+
+            | releases | behaviour |
+            |---|---|
+            """ + table + "\n");
     }
 
     @Test
