@@ -34,6 +34,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.diagnosis to kraftaudit.gui;
     exports kraftaudit.audit.explore to kraftaudit.gui;
     exports kraftaudit.audit.logs to kraftaudit.gui;
+    exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quote to kraftaudit.gui;
 

@@ -15,7 +15,7 @@ import kraftaudit.audit.rules.Rules;
  * @param expected what the rule wants, a clause without a full stop; empty if the title says it all
  * @param found    what is there, a clause without a full stop
  * @param count    1, unless it also stands for the further findings of its rule and severity, which were not kept
- * @param assessments what its rule knew beyond the message; if there are none, the severity and the rule's page decide. Programs
+ * @param assessments what its rule knew beyond the message; if there are none, the severity and the rule decide. Programs
  *                 read the result in {@link Diagnosis}
  * @param nodes    ids of the nodes that its subject names, which need not be the node whose copy shows it; often empty
  */

@@ -39,6 +39,13 @@ class PackageCirclesTest {
             source)));
     }
 
+    @Test
+    void theRulesDoNotUseTheDiagnosesThatTheyFeed() {
+        ArchRuleDefinition.noClasses().should().dependOnClassesThat().resideInAPackage("kraftaudit.audit.diagnosis")
+            .check(new ClassFileImporter().withImportOption(location -> isOfProduct(location.asURI().toString()))
+                .importPackages("kraftaudit.audit.rules", "kraftaudit.audit.start"));
+    }
+
     /** The history of nodes and the model of a restart work on plain values, so that a simulation can drive them. */
     @Test
     void theModelsReadNoFile() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.Locator;
@@ -17,6 +18,7 @@ import kraftaudit.audit.dump.Dump;
 import kraftaudit.audit.dump.DumpOptions;
 import kraftaudit.audit.dump.Look;
 import kraftaudit.audit.dump.OutputFailed;
+import kraftaudit.audit.dump.RowType;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.process.StandardOutput;
@@ -70,7 +72,7 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
 
     @Option(names = "--type", paramLabel = "NAME", split = ",", completionCandidates = Candidates.RecordTypes.class,
         description = "only rows of these types, such as PARTITION_CHANGE, ConfigRecord, BATCH or DAMAGE, or the api key of a "
-            + "type without a name")
+            + "type without a name; NOTE selects the records that have a note, and BYTES is like --hex")
     private List<String> types = List.of();
 
     @Option(names = "--control", description = "only control records")
@@ -171,12 +173,14 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
     private int dump(Capture capture, Optional<Locator> place, Optional<Look> look, List<CaptureHistory> clusters,
         Pipe.Settings settings, Period part) throws WrongUsage, OutputFailed, IOException {
         boolean times = part.timeFrom().isPresent();
+        Set<Integer> keys = TypeNames.keys(types, settings.schemas().with(settings.profile()));
+        boolean withBytes = hex || keys.contains(RowType.BYTES.key());
         DumpOptions options = new DumpOptions(DumpOptions.Format.valueOf(format.format().name()), output.csvRaw(),
             output.colour(), Math.max(from, times ? 0 : part.from()),
             Math.min(to.orElse(Long.MAX_VALUE), times ? Long.MAX_VALUE : part.last()), part.timeFrom().orElse(0),
             part.timeTo().orElse(Long.MAX_VALUE), new HashSet<>(epochs),
-            TypeNames.keys(types, settings.schemas().with(settings.profile())), control, withoutNoOp, status || committed,
-            committed, limit.map(OptionalLong::of).orElse(OptionalLong.empty()), hex, showSecrets, settings.schemas(),
+            keys, control, withoutNoOp, status || committed,
+            committed, limit.map(OptionalLong::of).orElse(OptionalLong.empty()), withBytes, showSecrets, settings.schemas(),
             settings.profile());
         try {
             Dump.Done done = Dump.dump(capture, options, look, clusters, out, settings.threads());

@@ -12,7 +12,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.PlanSteps;

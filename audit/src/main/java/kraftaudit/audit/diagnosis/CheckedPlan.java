@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Gate;

@@ -22,6 +22,7 @@ import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 

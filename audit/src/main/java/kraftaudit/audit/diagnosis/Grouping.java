@@ -19,6 +19,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -39,16 +40,6 @@ final class Grouping {
 
     /** @param cluster its index; -1 for the capture as a whole */
     private record Key(int cluster, Object rootCause) {
-        /** Written out because the generated method costs a short run some milliseconds. */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Key that && cluster == that.cluster && Objects.equals(rootCause, that.rootCause);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * cluster + Objects.hashCode(rootCause);
-        }
     }
 
     Grouping(AuditReport report) {
@@ -114,10 +105,10 @@ final class Grouping {
         }
     }
 
-    /** With the message of the finding and the cause on the rule's page, unless it has its own. */
+    /** With the message of the finding and the cause of its rule, unless it has its own. */
     private Assessment completed(Assessment assessment, Finding finding) {
         Assessment worded = assessment.summary().isEmpty() ? assessment.saying(FindingWords.sentence(finding)) : assessment;
-        CauseKind cause = page(finding).cause();
+        CauseKind cause = RuleDefaults.cause(finding.rule());
         return assessment.blame().isEmpty() && cause.isShown() ? worded.blaming(new Blame(cause, assessment.nodes())) : worded;
     }
 
@@ -135,19 +126,19 @@ final class Grouping {
             assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame());
     }
 
-    /** From {@link QuorumFaults}, or else from the rule's page. All such findings of a rule are one diagnosis. */
+    /** From {@link QuorumFaults}, or else from {@link RuleDefaults} and the rule's page. One diagnosis for each rule. */
     private List<Assessment> byDefault(Finding finding, Optional<ClusterReport> cluster) {
         Scene scene = new Scene(finding, cluster);
         Optional<Assessment> known = QuorumFaults.of(scene, !causes.containsKey(finding.ruleId()));
         if (known.isPresent()) {
             return List.of(known.get());
         }
-        RulePage page = page(finding);
-        Urgency urgency = page.urgencies().get(finding.severity());
-        if (urgency == null) {
+        Optional<Urgency> urgency = RuleDefaults.urgency(finding);
+        if (urgency.isEmpty()) {
             return List.of();
         }
-        Assessment assessment = Assessment.of(urgency, finding.ruleId(), "").about(scene.node())
+        RulePage page = page(finding);
+        Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), "").about(scene.node())
             .at(finding.where().timestamp().orElse(-1)).because(page.causes());
         String advice = String.join(" ", page.section("What to do"));
         if (finding.severity() == Severity.NOTE) {
@@ -155,16 +146,15 @@ final class Grouping {
         } else if (advice.isEmpty()) {
             return List.of(assessment);
         }
-        if (finding.rule().family() == Family.F && page.action().holdsBack() && isCrashedObserver(cluster, scene.node())) {
+        Action.Type usual = RuleDefaults.action(finding.rule());
+        if (finding.rule().family() == Family.F && usual.holdsBack() && isCrashedObserver(cluster, scene.node())) {
             return List.of(assessment.because("Only voters sync the metadata log, so a crash can take its end from a broker. The "
                 + "broker fetches it again when it starts."));
         }
-        boolean unfounded = page.action().holdsBack() && !scene.isOfCurrentCopy() && !page.allNodes();
-        Action.Type type = unfounded ? Action.Type.CHECK : page.action();
-        boolean onNode = !page.allNodes() && type != Action.Type.ADMINISTER;
-        boolean holdsForItsLog = onNode && type == Action.Type.HOLD && finding.rule().family() != Family.M;
-        String text = advice + (holdsForItsLog ? LIFT_HOLD : "");
-        return List.of(assessment.needs(Action.of(type, onNode ? scene.node() : List.of(), text)));
+        boolean unfounded = usual.holdsBack() && !scene.isOfCurrentCopy();
+        Action.Type type = unfounded ? Action.Type.CHECK : usual;
+        String text = advice + (type == Action.Type.HOLD ? LIFT_HOLD : "");
+        return List.of(assessment.needs(Action.of(type, scene.node(), text)));
     }
 
     private static boolean isCrashedObserver(Optional<ClusterReport> cluster, List<Integer> ids) {

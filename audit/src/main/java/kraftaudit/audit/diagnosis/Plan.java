@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.replay.crash.ClusterAtEnd;
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 

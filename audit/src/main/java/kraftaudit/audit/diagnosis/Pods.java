@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Value;

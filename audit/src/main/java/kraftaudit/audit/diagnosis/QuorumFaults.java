@@ -7,14 +7,12 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.words.Names;
 
 /** What it means for an operator that a rule about the quorum or the cluster id is broken: what happened, why, and what to do. */
-public final class QuorumFaults {
-    /** The cause of a leader that only a minority elected. */
-    public static final String MISSED_VOTERS = "It counted them against an older list of voters. Kafka 4.4.0 does that when a "
-        + "controller has truncated its log and was not restarted.";
+final class QuorumFaults {
     private static final String NOT_KAFKA = "Kafka does not write this by itself. The record was edited, written by another "
         + "program, or copied in from another log.";
     private static final String REJOIN = "Once the quorum has a leader, remove %s with `kafka-metadata-quorum.sh "
@@ -86,7 +84,7 @@ public final class QuorumFaults {
                 Action.of(Type.FOLLOW_UP, scene.voters(), "If controller.quorum.voters is set, check that it is the same on all "
                     + "of them."), scene.compare(Type.FOLLOW_UP));
             case "E12" -> new Fault("The quorum can split: " + scene.leaderName() + " became leader without a majority of the "
-                + "votes.", MISSED_VOTERS,
+                + "votes.", SharedWords.MISSED_VOTERS,
                 scene.onConcerned(Type.STOP, "Stop Kafka now, before the other voters come back."), scene.holdAll(),
                 Action.of(Type.CHECK, scene.voters(), "Copy the log directory and repeat the audit, to see whether the other "
                     + "voters have elected a leader of their own."),

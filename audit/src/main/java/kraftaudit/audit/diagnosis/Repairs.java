@@ -5,6 +5,7 @@ import java.util.List;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.BrokerCopy;

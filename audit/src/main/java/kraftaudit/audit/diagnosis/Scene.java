@@ -9,6 +9,7 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;

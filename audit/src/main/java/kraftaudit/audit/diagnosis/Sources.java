@@ -14,6 +14,7 @@ import kraftaudit.audit.Examined.Source;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.disk.Disks;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.words.CoverageWords;

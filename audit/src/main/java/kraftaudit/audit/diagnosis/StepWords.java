@@ -9,6 +9,7 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Script;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.upgrades.Release;
 
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */

@@ -100,7 +100,7 @@ final class Rendering implements Runnable {
         }
         boolean all = wanted.everyRecord() && !options.status() && !options.committed();
         while (shown < limit && batches.nextRecord()) {
-            if (all || wanted.record(batches) && committed()) {
+            if (all || wanted.record(batches, this::hasNotes) && committed()) {
                 if (!batchShown) {
                     batchShown = true;
                     lines.batch(out, batches, place);
@@ -109,6 +109,14 @@ final class Rendering implements Runnable {
                 shown++;
             }
         }
+    }
+
+    /** Only decoding a record shows whether it has notes. */
+    private boolean hasNotes() {
+        int length = out.length();
+        payload.decode(out);
+        out.truncate(length);
+        return !lines.notes(payload).isEmpty();
     }
 
     /** Looks up the record's commit status if it was asked for. Returns false if the record is to be left out. */

@@ -1,6 +1,7 @@
 package kraftaudit.audit.dump;
 
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Damage;
 import kraftaudit.reader.batch.Region;
@@ -37,8 +38,15 @@ record Wanted(DumpOptions options, long from, long to, OptionalLong position, bo
     }
 
     /** Whether a record of such a batch is shown, as far as its commit status does not matter. */
-    boolean record(Batches record) {
-        return everyRecord || recordOfMany(record);
+    boolean record(Batches record, BooleanSupplier hasNotes) {
+        return everyRecord || recordOfMany(record) && isOfType(record.key(), hasNotes);
+    }
+
+    private boolean isOfType(int key, BooleanSupplier hasNotes) {
+        if (options.keys().isEmpty() || options.keys().contains(key) || rows(RowType.BYTES)) {
+            return true;
+        }
+        return rows(RowType.NOTE) && hasNotes.getAsBoolean();
     }
 
     private boolean recordOfMany(Batches record) {
@@ -46,7 +54,6 @@ record Wanted(DumpOptions options, long from, long to, OptionalLong position, bo
         return record.offset() >= from && record.offset() <= to
             && (!options.hasTimes() || record.timestamp() >= options.since() && record.timestamp() < options.until())
             && (!options.withoutNoOp() || key != NO_OP)
-            && (options.keys().isEmpty() || options.keys().contains(key))
             && (position.isEmpty() || position.getAsLong() < record.batchPosition() + Lines.HEADER_LENGTH
             || holds(record.recordPosition(), record.length()));
     }

@@ -8,7 +8,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.replay.crash.Liveness;

@@ -3,6 +3,7 @@ package kraftaudit.audit.logs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,15 +14,31 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.cluster.RootException;
 
 /** Shortens the rows of a node for reading: a crash loop takes one line, and so does a message that comes again and again. */
 final class FoldedRows {
     /** Rows of one kind that are shown with their own values, such as three unreachable nodes. */
     private static final int MOST_VARIANTS = 3;
+    private static final Set<Field> OF_ONE_PROCESS = Set.of(Field.PID, Field.INCARNATION, Field.MILLIS);
+
+    /**
+     * What an event reports, apart from when and by which process. The message of an exception only counts if the catalogue does
+     * not know it, because known ones hold values that change with every start.
+     */
+    private record Fault(String kind, Map<Field, String> fields, Optional<String> exception, Optional<String> unknownMessage) {
+        static Fault of(LogEvent event) {
+            Map<Field, String> fields = new HashMap<>(event.fields());
+            fields.keySet().removeAll(OF_ONE_PROCESS);
+            return new Fault(event.kind(), fields, event.exception().map(RootException::type),
+                event.exception().filter(root -> event.reason().isEmpty()).map(RootException::message));
+        }
+    }
 
     private FoldedRows() {
     }
@@ -97,8 +114,12 @@ final class FoldedRows {
 
     private static boolean endsLike(LogRow row, LogRow model) {
         Optional<Ending> ending = row.ending().filter(found -> found.kind() != Ending.Kind.STOPPED);
-        return ending.isPresent() && model.ending().isPresent() && LogWords.ending(ending.get())
-            .equals(LogWords.ending(model.ending().get()));
+        return ending.isPresent() && model.ending().isPresent() && isSameWay(ending.get(), model.ending().get());
+    }
+
+    private static boolean isSameWay(Ending first, Ending second) {
+        return first.kind() == second.kind() && first.stated().map(Fault::of).equals(second.stated().map(Fault::of))
+            && first.before().map(Fault::of).equals(second.before().map(Fault::of));
     }
 
     private static LogRow joined(List<LogRow> rows, String more) {

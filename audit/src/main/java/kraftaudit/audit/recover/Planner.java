@@ -18,7 +18,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.diagnosis.Repairs;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;

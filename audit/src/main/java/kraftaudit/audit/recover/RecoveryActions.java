@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Task;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.diagnosis.Plan;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;

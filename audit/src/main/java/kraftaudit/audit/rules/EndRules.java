@@ -11,7 +11,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;

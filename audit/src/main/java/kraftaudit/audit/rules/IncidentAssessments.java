@@ -14,7 +14,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;

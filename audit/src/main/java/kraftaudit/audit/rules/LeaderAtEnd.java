@@ -12,7 +12,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;

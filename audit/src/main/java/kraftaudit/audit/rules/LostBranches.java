@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.When;
-import kraftaudit.audit.diagnosis.QuorumFaults;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
@@ -127,7 +127,7 @@ final class LostBranches {
     private static String howItWon(MinorityLeader leader) {
         return "Controller " + ((Event.LeaderChange) leader.at().event()).leaderId() + " became leader with the votes of only "
             + leader.granted() + " of the " + leader.inForce().value().orElseThrow().ids().size() + " voters. "
-            + QuorumFaults.MISSED_VOTERS;
+            + SharedWords.MISSED_VOTERS;
     }
 
     /** It is over once the voters have changed again. */

@@ -16,6 +16,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
@@ -56,7 +57,7 @@ public final class MissingFiles {
                     if (reported.add(failure.file())) {
                         verdict.broken(Where.file(node.id().name(), failure.file()), failure.file().ownName(), "",
                             failure.file().kind() == FileKind.SYMBOLIC_LINK ? failure.reason()
-                            : "could not be read: " + failure.reason());
+                            : SharedWords.NOT_READ + failure.reason());
                     }
                 }
                 node.scan().notCopied().forEach(name -> verdict.broken(Where.copy(node.id().name()), name, "",

@@ -6,7 +6,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.words.IncidentWords;

@@ -16,7 +16,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.start.Problem.Effect;

@@ -9,7 +9,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;

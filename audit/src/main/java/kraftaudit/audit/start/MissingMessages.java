@@ -14,7 +14,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.IncidentWords;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;

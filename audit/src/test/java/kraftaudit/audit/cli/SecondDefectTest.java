@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.quote.Shell;
-import kraftaudit.audit.diagnosis.Nodes;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import org.junit.jupiter.api.Test;

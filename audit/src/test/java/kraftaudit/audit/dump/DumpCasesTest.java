@@ -82,6 +82,16 @@ class DumpCasesTest {
         assertEquals(draft ? "CLUSTER_ID_RECORD" : "UNREGISTER_CONTROLLER_RECORD", both.get("type").asText());
     }
 
+    @Test
+    void notesAndBytesAreTypes() throws IOException {
+        Path file = log(data(60, 6, hex("011d00 00000003 00"), DataValues.clusterId(29, "kRaftAuditSampleClust0")));
+        Dumped noted = Dumped.json("--from", 60, "--type", "NOTE", file);
+        assertEquals(List.of(61L), noted.offsets());
+        assertEquals(Dumped.json("--from", 60, file).record(61), noted.record(61));
+        assertEquals(Dumped.fine("--from", 60, "--hex", file).lines(), Dumped.fine("--from", 60, "--type", "BYTES", file)
+            .lines());
+    }
+
     private static String note(JsonNode record) {
         assertEquals(1, record.get("notes").size(), record.toString());
         return record.get("notes").get(0).asText();

@@ -1,4 +1,4 @@
-package kraftaudit.audit.diagnosis;
+package kraftaudit.audit.nodes;
 
 import java.util.ArrayList;
 import java.util.Collection;

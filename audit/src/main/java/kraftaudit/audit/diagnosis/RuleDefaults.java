@@ -1,0 +1,60 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Rule;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** How the findings of a rule are treated where they bring no assessment of their own. */
+final class RuleDefaults {
+    private static final Set<String> UNCERTAIN_NOTES = Set.of("F14", "R07", "R08");
+    private static final Map<String, Type> ACTIONS = Map.of(
+        "F01", Type.CHECK,
+        "F02", Type.CHECK,
+        "F03", Type.HOLD,
+        "F04", Type.HOLD,
+        "F13", Type.HOLD,
+        "F14", Type.HOLD,
+        "C02", Type.REPAIR_FILES,
+        "C04", Type.HOLD,
+        "C06", Type.SAVE);
+    private static final Map<String, CauseKind> CAUSES = Map.of(
+        "I11", CauseKind.DISK_REPLACED,
+        "N02", CauseKind.SETTING,
+        "N09", CauseKind.SETTING,
+        "N13", CauseKind.SETTING,
+        "N16", CauseKind.SETTING,
+        "D01", CauseKind.DISK_FULL);
+    private static final Set<String> SETTLED_BY_RECOVERY = Set.of("H07", "H08", "N02", "N03");
+
+    private RuleDefaults() {
+    }
+
+    /** Empty if the finding is no diagnosis, as most notes are not. */
+    static Optional<Urgency> urgency(Finding finding) {
+        if (finding.severity() != Severity.NOTE) {
+            return Optional.of(Urgency.AT_RISK);
+        }
+        return UNCERTAIN_NOTES.contains(finding.ruleId()) ? Optional.of(Urgency.UNCERTAIN) : Optional.empty();
+    }
+
+    /** The kind of step that the advice on the rule's page becomes. */
+    static Type action(Rule rule) {
+        return ACTIONS.getOrDefault(rule.id(), Type.FOLLOW_UP);
+    }
+
+    /** The kind of cause that all findings of the rule have. */
+    static CauseKind cause(Rule rule) {
+        return CAUSES.getOrDefault(rule.id(), CauseKind.NOT_SHOWN);
+    }
+
+    /** Whether a recovery of the quorum removes the cause, although the rule is not about the metadata log. */
+    static boolean isSettledByRecovery(Rule rule) {
+        return SETTLED_BY_RECOVERY.contains(rule.id());
+    }
+}
