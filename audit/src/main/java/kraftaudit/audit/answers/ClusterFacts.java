@@ -33,12 +33,12 @@ final class ClusterFacts {
         List<Term> terms = Histories.of(analysis).terms();
         if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
             return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
-                .map(leader -> new NodeAnswer("Last leader", "node " + leader.id(), "elected before these records begin"));
+                .map(leader -> new NodeAnswer("Last leader", "node " + leader.id(), "elected before the log begins"));
         }
         Term last = terms.get(terms.size() - 1);
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
         String reason = terms.size() == 1 && fromStart ? "it has led all along, since " + TimeWords.second(last.elected())
-            : "since " + TimeWords.second(last.elected()) + "; these records have " + Names.count(terms.size(), "election");
+            : "since " + TimeWords.second(last.elected()) + "; the log shows " + Names.count(terms.size(), "election");
         return Optional.of(new NodeAnswer("Last leader", "node " + last.leader(), reason));
     }
 
@@ -67,7 +67,7 @@ final class ClusterFacts {
         }
         if (end.outOfSync() > 0) {
             open.put("all replicas catch up", Names.count(end.outOfSync(), "partition")
-                + Names.verb(end.outOfSync(), "has", "have") + " one out of sync");
+                + Names.verb(end.outOfSync(), "has", "have") + " a replica out of sync");
         }
         if (!end.unchecked().isEmpty()) {
             open.put("the stored broker settings are in force", "no text log shows the last start of "

@@ -51,6 +51,6 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
     /** What to do at once, as one sentence with a full stop. */
     public String advice() {
         return "Stop the controllers now (" + English.and(controllers.stream().map(copy -> copy.id().name()).toList())
-            + "), then recover from " + holder.id().name() + ": they were formatted again, and will overwrite its metadata.";
+            + "): they were formatted again, and will overwrite the old metadata in " + holder.id().name() + ".";
     }
 }

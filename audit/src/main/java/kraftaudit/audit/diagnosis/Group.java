@@ -156,7 +156,7 @@ final class Group {
         sentences.remove(all.get(0).summary());
         List<String> why = new ArrayList<>(sentences.stream().limit(MOST_REASONS).toList());
         if (sentences.size() > MOST_REASONS) {
-            why.add("`kraft-audit audit --details` lists " + English.count(sentences.size() - MOST_REASONS, "more point") + ".");
+            why.add("`kraft-audit audit --details` lists " + English.count(sentences.size() - MOST_REASONS, "more reason") + ".");
         }
         return why;
     }

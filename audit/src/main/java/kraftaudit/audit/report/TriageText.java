@@ -75,7 +75,7 @@ public final class TriageText {
     private static void plan(Page page, Triage triage, String paths) {
         if (triage.plan().isEmpty()) {
             if (triage.urgency().equals(Optional.of(Urgency.OVER))) {
-                page.blank().line(0, 2, "What was examined calls for no action now.");
+                page.blank().line(0, 2, "No action is needed.");
             }
             return;
         }

@@ -28,7 +28,7 @@ final class ChangedAddresses {
         for (WrongAddress wrong : WrongAddress.of(input.textLogs())) {
             boolean lasts = wrong.corrected().isEmpty();
             String found = "node " + wrong.node() + " started at " + LogWords.time(wrong.process().first())
-                + " with other advertised.listeners than before, and the other brokers could not connect to it";
+                + " with changed advertised.listeners, and the other brokers could not connect to it";
             List<Integer> ids = List.of(wrong.node());
             String since = wrong.corrected().map(time -> " By " + LogWords.time(time) + " that was changed again.").orElse("");
             Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, IncidentWords.sentence(found)

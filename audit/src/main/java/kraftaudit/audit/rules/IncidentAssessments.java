@@ -146,13 +146,14 @@ final class IncidentAssessments {
         boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
         if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began before the fencing, which waits for broker.session.timeout.ms (9 s by default).");
+            why.add("The trouble began earlier, because a broker is fenced only after broker.session.timeout.ms (9 s by "
+                + "default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add("It ended at " + TimeWords.second(incident.until().timestamp()) + ": " + IncidentWords.end(incident) + ".");
         }
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
-            why.add("A setting changed " + IncidentWords.before(incident, 1).get(0) + ". That is no proof of a cause.");
+            why.add("A setting changed " + IncidentWords.before(incident, 1).get(0) + ". This may be unrelated.");
         }
         return why;
     }

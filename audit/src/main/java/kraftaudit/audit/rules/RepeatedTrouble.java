@@ -76,7 +76,8 @@ final class RepeatedTrouble {
 
     private static Assessment assess(Pattern pattern, List<Absence> absences, int times, Object rootCause) {
         String who = pattern.nodes().isEmpty() ? "the active controller" : Names.nodes("node", pattern.nodes());
-        String summary = who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(absences) + ".";
+        String summary = absences.size() == 1 && pattern.nodes().isEmpty() ? once(pattern, absences.get(0))
+            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(absences) + ".";
         Blame blame = Blame.of(absences);
         Assessment assessment = Assessment.of(Urgency.OVER, rootCause, English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
@@ -84,6 +85,12 @@ final class RepeatedTrouble {
                 : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
         return pattern.nodes().isEmpty()
             ? assessment.because((times == 1 ? "The" : "Each time, the") + " quorum elected another leader.") : assessment;
+    }
+
+    private static String once(Pattern pattern, Absence absence) {
+        String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
+        return "node " + absence.node() + " " + verb(pattern) + length + " at " + TimeWords.second(absence.from())
+            + ", while it was the active controller.";
     }
 
     private static String verb(Pattern pattern) {
@@ -105,7 +112,10 @@ final class RepeatedTrouble {
         }
         String shortest = TimeWords.lasted(known[0]);
         String longest = TimeWords.lasted(known[known.length - 1]);
-        return ", for " + (shortest.equals(longest) ? longest : shortest + " to " + longest) + (known.length > 1 ? " each" : "");
+        if (!shortest.equals(longest)) {
+            return ", for " + shortest + " to " + longest;
+        }
+        return ", for " + longest + (known.length > 1 ? " each" : "");
     }
 
     private static String list(List<Absence> absences) {

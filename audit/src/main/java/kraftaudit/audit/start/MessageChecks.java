@@ -128,7 +128,7 @@ final class MessageChecks {
             + count(spare) + ", because " + Problem.some(spare.stream().map(Replica::place)) + switch (why) {
                 case NO_TOPIC_ID -> Names.verb(spare.size(), "lacks", "lack") + " partition.metadata and would be set aside";
                 case MARKED_DELETED -> " would be deleted";
-                default -> " would not be used under that name";
+                default -> Names.verb(spare.size(), "has a name", "have names") + " that Kafka does not use";
             }, DiskCommands.forEach(Type.REPAIR_FILES, node, spare,
                 why == Why.NO_TOPIC_ID ? "Unless the folder is left from an earlier topic of "
                 + "that name, write partition.metadata with the id from the log (" + Problem.some(spare.stream()

@@ -36,7 +36,7 @@ public final class AbsenceWords {
     public static Optional<String> evidence(Absence absence) {
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
         return switch (absence.cause()) {
-            case KILLED -> Optional.of(absence.ending().map(ending -> "The process has no shutdown and no error after "
+            case KILLED -> Optional.of(absence.ending().map(ending -> "Its text log shows no shutdown and no error after "
                 + ending.line())
                 .orElse("Its text log ends without a shutdown or an error, and " + calls
                     .map(line -> "other nodes cannot connect since (" + line + ")").orElse("the process is gone"))

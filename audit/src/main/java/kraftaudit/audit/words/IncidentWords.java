@@ -96,7 +96,7 @@ public final class IncidentWords {
             return what;
         }
         boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
-        return what + (brokeOff ? " after losing the lead without a handover, which is how a kill looks"
+        return what + (brokeOff ? " without handing over the lead, as after a kill"
             : ", and the log does not show whether that was planned");
     }
 
@@ -106,9 +106,11 @@ public final class IncidentWords {
         Set<Integer> silent = failures.stream().filter(down -> down.began().type() == Cause.Type.FENCED).map(Episode::node)
             .collect(Collectors.toSet());
         Episode first = incident.episodes().get(0);
-        StringBuilder words = new StringBuilder(String.join(", ", clauses(incident, incident.episodes().stream()
+        List<String> clauses = clauses(incident, incident.episodes().stream()
             .filter(episode -> !isOfQuorum(episode)).map(Episode::trigger)
-            .filter(cause -> cause.type() != Cause.Type.STOPPED || !silent.contains(cause.node())))));
+            .filter(cause -> cause.type() != Cause.Type.STOPPED || !silent.contains(cause.node())));
+        boolean silenceFollows = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty();
+        StringBuilder words = new StringBuilder(silenceFollows ? String.join(", ", clauses) : joined(clauses));
         if (first.trigger().type() == Cause.Type.REGISTERED && first.lasts()) {
             words.append(" and never began to serve");
         }
@@ -124,10 +126,16 @@ public final class IncidentWords {
             words.append(" while ").append(Names.nodes("broker", before)).append(Names.verb(before.size(), "was", "were"))
                 .append(" down");
         }
-        if (!incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()) {
+        if (silenceFollows) {
             words.append(", and ").append(silence(incident));
         }
         return words.toString();
+    }
+
+    /** The last clause gets a comma too, because clauses can have an "and" of their own. */
+    private static String joined(List<String> clauses) {
+        int last = clauses.size() - 1;
+        return last < 1 ? String.join("", clauses) : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
     }
 
     private static boolean isOfQuorum(Episode episode) {
@@ -146,7 +154,7 @@ public final class IncidentWords {
             parts.add("the" + Names.verb(early.size(), "copy", "copies") + " of " + Names.nodes("voter", early)
                 + Names.verb(early.size(), "ends ", "end ")
                 + behind(incident, Episode.Type.VOTER_ENDS_EARLY)
-                + " before the others (the files cannot tell a dead node from an early copy)");
+                + " before the others, so the" + Names.verb(early.size(), "node was", "nodes were") + " down or copied earlier");
         }
         return String.join(", ", parts);
     }
@@ -206,11 +214,11 @@ public final class IncidentWords {
         }
         return sentence(unclean(incident) + " at " + TimeWords.second(incident.unclean().from().orElseThrow().timestamp())
             + ": " + trigger(incident)) + " " + sentence(loss)
-            + (incident.outageLasts() ? " " + sentence(outage(incident) + doubt(incident)) : "");
+            + (incident.outageLasts() ? " " + sentence(outage(incident)) + doubt(incident) : "");
     }
 
     private static String doubt(Incident incident) {
-        return incident.status() == Status.UNPROVEN ? ", if the last records were committed" : "";
+        return incident.status() == Status.UNPROVEN ? " The last records may not have been committed." : "";
     }
 
     /** Sentences about what was down, when and why, and whether it is over. They leave out what its elections cost. */
@@ -223,10 +231,10 @@ public final class IncidentWords {
             return sentence((missedLate ? "by " : preposition(incident)) + TimeWords.second(from) + ", " + trigger(incident))
                 + (explained.isEmpty() ? brokersAtEnd(incident) : stillDown(incident));
         }
-        String outage = outage(incident) + doubt(incident);
+        String outage = outage(incident);
         String story = explained.isEmpty() ? sentence(outage + ": " + trigger(incident))
             : sentence(trigger(incident)) + " " + sentence(outage);
-        return story + (incident.outageLasts() ? "" : stillDown(incident));
+        return story + (incident.outageLasts() ? "" : stillDown(incident)) + doubt(incident);
     }
 
     private static String preposition(Incident incident) {
@@ -268,7 +276,7 @@ public final class IncidentWords {
     private static Optional<String> afterSilence(Incident incident, List<Episode> episodes, String how) {
         Reach reach = Reach.of(episodes, incident.until());
         return silentSince(incident, reach)
-            .map(from -> Names.count(reach.partitions(), "partition") + Names.verb(reach.partitions(), "was", "were") + how
+            .map(from -> were(episodes, reach) + how
                 + " for up to " + TimeWords.lasted(longest(incident, reach)) + " from " + TimeWords.second(from));
     }
 
@@ -285,13 +293,13 @@ public final class IncidentWords {
         return since.map(from -> outage.until().orElseThrow().timestamp() - from).orElse(outage.longest());
     }
 
-    /** Such as {@code 2 partitions are offline when the log ends, the first since ...}. */
+    /** Such as {@code 2 partitions are offline when the log ends (the first since ...)}. */
     public static String lasting(Reach reach, String how) {
         Origin from = reach.from().orElseThrow();
         return Names.count(reach.partitions(), "partition") + Names.verb(reach.partitions(), "is", "are") + how
-            + " when the log ends, "
+            + " when the log ends ("
             + (reach.partitions() == 1 ? "" : "the first ") + (from.checkpoint() ? "since before " : "since ")
-            + TimeWords.second(from.timestamp());
+            + TimeWords.second(from.timestamp()) + ")";
     }
 
     /** Such as {@code 306 partitions were offline for up to 11 min from ...}. */
@@ -308,8 +316,14 @@ public final class IncidentWords {
             length = alike ? " for at least " + TimeWords.lasted(reach.longest())
                 : ", some for at least " + TimeWords.lasted(reach.longest()) + ",";
         }
-        return Names.count(reach.partitions(), "partition") + Names.verb(reach.partitions(), "was", "were") + how + length
+        return were(episodes, reach) + how + length
             + (length.isEmpty() ? " at " : " from ") + TimeWords.second(reach.from().orElseThrow().timestamp());
+    }
+
+    /** A single partition is named. */
+    private static String were(List<Episode> episodes, Reach reach) {
+        return reach.partitions() == 1 ? "partition " + episodes.get(0).partition().orElseThrow().name() + " was"
+            : Names.count(reach.partitions(), "partition") + " were";
     }
 
     /** What ended the worst of it, or that it lasts. */

@@ -67,8 +67,9 @@ class AnswersTest {
     @Test
     void anOutageIsNotCalledSound() throws Exception {
         Answers answers = answers("night-of-trouble");
-        assertEquals("21 partitions are offline when the log ends, the first since 2026-12-17 09:12:18Z, if the last records "
-            + "were committed: brokers 11 and 12 were shut down, broker 13 stopped sending heartbeats.", answers.headline());
+        assertEquals("21 partitions are offline when the log ends (the first since 2026-12-17 09:12:18Z): brokers 11 and 12 "
+            + "were shut down, and broker 13 stopped sending heartbeats. The last records may not have been committed.",
+            answers.headline());
         assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());
         assertEquals(List.of("metrics-0"), answers.triage().diagnoses().get(3).partitions());

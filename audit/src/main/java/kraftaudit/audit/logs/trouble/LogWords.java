@@ -176,8 +176,8 @@ public final class LogWords {
                 ? node + " has no quorum leader when its log ends: it stood for election and got no majority" + repeats(events)
                 : node + " is still in trouble when its log ends: " + cause(events.get(0)) + repeats(events);
             case TAILS_CUT -> node + " " + event(events.get(0)) + at(events.get(0).first())
-                + (events.size() > 1 ? ", and made " + English.count(events.size() - 1L, "more such cut") : "")
-                + ". These messages are lost if they were sent with acks=1";
+                + (events.size() > 1 ? ", and logged " + English.count(events.size() - 1L, "more truncation") : "")
+                + ". Those messages are lost if they were sent with acks=1";
             case TRUNCATED -> node + " " + truncated(events);
             case ONGOING -> node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
             case UNRECOGNIZED -> node + " logged an error that kraft-audit does not know: " + unknown(events.get(0))
@@ -238,9 +238,11 @@ public final class LogWords {
         Ending first = endings.get(0);
         LogEvent cause = trouble.cause().orElseThrow();
         if (first.kind() == Ending.Kind.HALTED && latest.kind() == Ending.Kind.FAILED_START) {
-            String later = why(latest).equals(why(first)) ? " the same way" : ", the last with: " + why(latest);
-            return "halted" + at(first.at()) + ": " + withType(first.cause().orElseThrow()) + ". "
-                + English.count(endings.size() - 1L, "later start") + " failed" + later;
+            boolean once = endings.size() == 2;
+            String starts = once ? "The next start" : English.count(endings.size() - 1L, "later start");
+            String otherCause = (once ? " too: " : ". The last error was: ") + why(latest);
+            return "halted" + at(first.at()) + ": " + withType(first.cause().orElseThrow()) + ". " + starts + " failed"
+                + (why(latest).equals(why(first)) ? " the same way" : otherCause);
         }
         boolean same = endings.stream().allMatch(ending -> ending.cause().orElseThrow().kind().equals(cause.kind()));
         String loop = trouble.kind() == LogTrouble.Kind.DOWN && endings.size() > 2 && same ? "is in a crash loop: it " : "";
