@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,30 +27,20 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.state.Change;
-import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
-import kraftaudit.replay.state.Partitions;
-import kraftaudit.replay.state.Value;
 
 /**
  * Every change of a cluster, lost ones included, ready to be filtered. Changes of partitions come in millions, so each is
- * kept as a few numbers: the placement of its partition, what happened to it, and its offset.
+ * kept as a few numbers: its partition, what happened to it, and its offset.
  */
 public final class ChangeIndex {
     private static final String PARTITION = "partition ";
+    private static final int[] NONE = {};
 
     /** @param words the sentence after the name of the partition; empty if {@link RoutineValues} makes it */
     private record Effect(String words, PartitionSentences.Event event) {
-    }
-
-    /** A partition with its replicas before and after a change. Most partitions have only one such placement. */
-    private record Placement(Entity topic, int partition, Value before, Value after) {
-    }
-
-    /** The numbers that were given out while reading. */
-    private record Numbers(Map<Placement, Integer> placements, Map<Effect, Integer> effects) {
     }
 
     /**
@@ -59,44 +48,42 @@ public final class ChangeIndex {
      *
      * @param others  its cause, and the settings of a new topic
      * @param head    the words for its cause; empty if it has none
+     * @param first   the number of its first change of a partition, in the {@link PartitionLists}
      * @param offsets counted from its first record
-     * @param values  those of {@link RoutineValues}
      */
     private record Decision(Origin at, Status status, String copy, boolean aside, String words, String head, List<Change> others,
-                            int[] partitions, int[] effects, int[] offsets, int[] values) {
+                            int first, Entity[] topics, int[] partitions, int[] effects, int[] offsets, RoutineValues values) {
+        String partition(int index) {
+            return topics[index].name() + "-" + partitions[index];
+        }
     }
 
     private final List<Decision> decisions = new ArrayList<>();
-    /** The name of the partition of each placement. */
-    private final List<String> partitions = new ArrayList<>();
-    /** The numbers of the placements of each topic, and of each broker. */
-    private final Map<String, List<Integer>> ofTopics = new HashMap<>();
-    private final Map<Integer, BitSet> ofBrokers = new HashMap<>();
+    private final PartitionLists lists = new PartitionLists();
     private final List<Effect> effects = new ArrayList<>();
-
-    private final RoutineValues routine = new RoutineValues();
-    /** The most partitions that one decision changed. */
-    private int largest;
     private List<ChangeEntry> all = List.of();
 
     private ChangeIndex() {
     }
 
-    /** Reads the whole log once more. */
+    /** Reads the whole log once more, while a second thread adds what was read. */
     static ChangeIndex read(CaptureInput capture, CaptureHistory cluster, BooleanSupplier stop) throws IOException {
         ChangeIndex index = new ChangeIndex();
-        Numbers numbers = new Numbers(new HashMap<>(), new HashMap<>());
-        new ClusterChanges(capture, cluster, 0, Long.MAX_VALUE).groups(group -> {
-            if (stop.getAsBoolean()) {
-                throw new CancellationException();
-            }
-            index.add(cluster, group, numbers);
-        });
+        Map<Effect, Integer> effectNumbers = new HashMap<>();
+        try (GroupQueue queue = new GroupQueue(group -> index.add(cluster, group, effectNumbers))) {
+            new ClusterChanges(capture, cluster, 0, Long.MAX_VALUE).groups(group -> {
+                if (stop.getAsBoolean()) {
+                    throw new CancellationException();
+                }
+                queue.add(group);
+            });
+            queue.finish();
+        }
         index.all = index.decisions.stream().map(index::whole).toList();
         return index;
     }
 
-    private void add(CaptureHistory cluster, ChangeGroup group, Numbers numbers) {
+    private void add(CaptureHistory cluster, ChangeGroup group, Map<Effect, Integer> effectNumbers) {
         List<Change> others = new ArrayList<>();
         List<Change> ofPartitions = new ArrayList<>();
         Stream.concat(group.cause().stream(), group.effects().stream()).map(LoggedChange::change)
@@ -105,30 +92,29 @@ public final class ChangeIndex {
         Optional<Branch> branch = cluster.branches().stream().sorted(Comparator.comparing(one -> !one.isMain()))
             .filter(one -> one.held().epochAt(at.offset()).equals(OptionalInt.of(at.epoch()))).findFirst().or(cluster::main);
         int count = ofPartitions.size();
-        int[] placements = new int[count];
+        int first = lists.size();
+        Entity[] topics = new Entity[count];
+        int[] partitions = new int[count];
         int[] itsEffects = new int[count];
         int[] offsets = new int[count];
-        int[] values = new int[RoutineValues.WIDTH * count];
+        RoutineValues values = new RoutineValues(count);
         for (int i = 0; i < count; i++) {
             Change change = ofPartitions.get(i);
-            Difference replicas = change.of(Partitions.REPLICAS);
-            Entity partition = change.entity();
-            placements[i] = numbers.placements().computeIfAbsent(
-                new Placement(partition.topic(), partition.partition(), replicas.before(), replicas.after()),
-                placement -> number(partition.name(), placement));
+            lists.add(change);
+            topics[i] = change.entity().topic();
+            partitions[i] = change.entity().partition();
             PartitionSentences.Event event = PartitionSentences.event(change);
-            String sentence = routine.keep(change, event, values, i) ? ""
+            String sentence = values.keep(change, event, i) ? ""
                 : ChangeWords.of(change).substring(PARTITION.length() + change.entity().name().length());
-            itsEffects[i] = numbers.effects().computeIfAbsent(new Effect(sentence, event), effect -> append(effects, effect));
+            itsEffects[i] = effectNumbers.computeIfAbsent(new Effect(sentence, event), this::number);
             offsets[i] = (int) (change.at().offset() - at.offset());
         }
         String head = group.cause().map(cause -> ChangeWords.of(cause.change())).orElse("");
         String words = count < 2 || isOfTopic(others) ? ChangeWords.of(group)
             : joined(head, PartitionSentences.summary(counts(itsEffects, IntStream.range(0, count).toArray())));
-        largest = Math.max(largest, count);
         decisions.add(new Decision(at, group.first().status(),
-            branch.flatMap(one -> one.copies().stream().findFirst()).orElse(""),
-            !branch.map(Branch::isMain).orElse(true), words, head, List.copyOf(others), placements, itsEffects, offsets, values));
+            branch.flatMap(one -> one.copies().stream().findFirst()).orElse(""), !branch.map(Branch::isMain).orElse(true), words,
+            head, List.copyOf(others), first, topics, partitions, itsEffects, offsets, values));
     }
 
     private static boolean isOfTopic(List<Change> others) {
@@ -139,20 +125,9 @@ public final class ChangeIndex {
         return head.isEmpty() ? effect : head + ": " + effect;
     }
 
-    private int number(String name, Placement placement) {
-        int number = append(partitions, name);
-        ofTopics.computeIfAbsent(placement.topic().name(), any -> new ArrayList<>()).add(number);
-        for (Value replicas : List.of(placement.before(), placement.after())) {
-            if (replicas instanceof Value.Ids ids) {
-                ids.stream().forEach(broker -> ofBrokers.computeIfAbsent(broker, any -> new BitSet()).set(number));
-            }
-        }
-        return number;
-    }
-
-    private static <T> int append(List<T> list, T element) {
-        list.add(element);
-        return list.size() - 1;
+    private int number(Effect effect) {
+        effects.add(effect);
+        return effects.size() - 1;
     }
 
     /** The changes that concern a scope, in the order of the log. A cause stays to explain its effects. */
@@ -160,17 +135,17 @@ public final class ChangeIndex {
         if (scope.isAll()) {
             return all;
         }
-        boolean[] placements = new boolean[partitions.size()];
-        scope.broker().ifPresent(broker -> ofBrokers.getOrDefault(broker, new BitSet()).stream()
-            .forEach(number -> placements[number] = true));
-        scope.topic().ifPresent(topic -> ofTopics.getOrDefault(topic, List.of())
-            .forEach(number -> placements[number] = scope.includes(partitions.get(number), any -> false)));
+        int[] listed = lists.of(scope);
         Wanted wanted = scope.wanted();
         List<ChangeEntry> entries = new ArrayList<>();
         Map<Map<PartitionSentences.Event, Integer>, String> summaries = new HashMap<>();
-        int[] buffer = new int[largest];
+        int next = 0;
         for (Decision decision : decisions) {
-            int[] chosen = among(decision.partitions(), placements, buffer);
+            int from = next;
+            while (next < listed.length && listed[next] < decision.first() + decision.partitions().length) {
+                next++;
+            }
+            int[] chosen = from == next ? NONE : among(decision, Arrays.copyOfRange(listed, from, next), scope);
             if (chosen.length > 0 || wantsOthers(wanted, decision)) {
                 entries.add(part(decision, chosen, summaries));
             }
@@ -189,15 +164,17 @@ public final class ChangeIndex {
         return false;
     }
 
-    /** The indexes of the numbers that are wanted. */
-    private static int[] among(int[] numbers, boolean[] wanted, int[] buffer) {
+    /** The indexes in a decision of those of its listed changes that concern the scope. */
+    private static int[] among(Decision decision, int[] numbers, Scope scope) {
+        int[] indexes = new int[numbers.length];
         int count = 0;
-        for (int i = 0; i < numbers.length; i++) {
-            if (wanted[numbers[i]]) {
-                buffer[count++] = i;
+        for (int number : numbers) {
+            int index = number - decision.first();
+            if (scope.type() != Scope.Type.PARTITION || decision.partition(index).equals(scope.name())) {
+                indexes[count++] = index;
             }
         }
-        return Arrays.copyOf(buffer, count);
+        return Arrays.copyOf(indexes, count);
     }
 
     private ChangeEntry whole(Decision decision) {
@@ -224,8 +201,7 @@ public final class ChangeIndex {
 
     private String sentence(Decision decision, int index) {
         String words = effects.get(decision.effects()[index]).words();
-        return PARTITION + partitions.get(decision.partitions()[index])
-            + (words.isEmpty() ? ": " + routine.words(decision.values(), index) : words);
+        return PARTITION + decision.partition(index) + (words.isEmpty() ? ": " + decision.values().words(index) : words);
     }
 
     private Map<PartitionSentences.Event, Integer> counts(int[] itsEffects, int[] chosen) {

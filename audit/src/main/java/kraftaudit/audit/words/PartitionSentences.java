@@ -1,7 +1,6 @@
 package kraftaudit.audit.words;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -180,9 +179,15 @@ public final class PartitionSentences {
 
     /** The words for a change of nothing but the ISR, the leader or both, without an unclean election. */
     public static String routine(List<Difference> differences) {
-        return differences.stream().sorted(Comparator.comparing(difference -> difference.attribute().equals(Partitions.ISR)))
-            .map(difference -> difference.attribute().equals(Partitions.LEADER) ? cleanLeader(difference)
-                : ChangeSentences.step(name(difference.attribute()), difference)).collect(Collectors.joining("; "));
+        List<String> parts = new ArrayList<>();
+        for (Difference difference : differences) {
+            if (difference.attribute().equals(Partitions.LEADER)) {
+                parts.add(0, cleanLeader(difference));
+            } else {
+                parts.add(ChangeSentences.step(name(difference.attribute()), difference));
+            }
+        }
+        return String.join("; ", parts);
     }
 
     private static String name(String attribute) {

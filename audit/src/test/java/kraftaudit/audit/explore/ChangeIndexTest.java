@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Captures;
@@ -14,6 +17,7 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.changes.ChangeWords;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.rules.Rules;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,5 +46,21 @@ class ChangeIndexTest {
             assertEquals(expected, index.of(scope).stream().map(entry -> entry.status() + " " + entry.words()).toList(),
                 scope.words());
         }
+    }
+
+    @Test
+    void aPartitionHasItsOwnChangesAndNoneOfItsNeighbours() throws Exception {
+        CaptureInput capture = Pipe.load(List.of(Captures.folder("night-of-trouble")), Pipe.Settings.defaults());
+        ChangeIndex index = ChangeIndex.read(capture, capture.clusters().get(0), () -> false);
+        Map<String, List<ChangeEntry.Part>> byPartition = changedPartitions(index, Scope.ALL)
+            .collect(Collectors.groupingBy(part -> part.words().split(":? ")[1]));
+        assertTrue(byPartition.size() > 1, byPartition.toString());
+        byPartition.forEach((name, parts) -> assertEquals(parts, changedPartitions(index, Scope.partition(name)).toList(), name));
+    }
+
+    /** Without the creation and deletion of topics, which always list all partitions. */
+    private static Stream<ChangeEntry.Part> changedPartitions(ChangeIndex index, Scope scope) {
+        return index.of(scope).stream().filter(entry -> !entry.words().startsWith("topic "))
+            .flatMap(entry -> entry.parts().stream()).filter(part -> part.words().startsWith("partition "));
     }
 }

@@ -44,7 +44,7 @@ final class Packed {
     }
 
     static long ofIds(Value value) {
-        return value instanceof Value.Ids ids ? ofIds(ids.stream().toArray(), ids.count()) : ofMissing(value);
+        return value instanceof Value.Ids ids ? ofIds(ids.toArray(), ids.count()) : ofMissing(value);
     }
 
     static long ofEpoch(Value value) {

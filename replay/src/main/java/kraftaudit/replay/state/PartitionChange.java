@@ -51,15 +51,21 @@ public record PartitionChange(Entity partition, PartitionState before, Partition
     /** The typed form of a change of a partition. */
     public static PartitionChange of(Change change) {
         PartitionState after = change.action() == Action.DELETED ? PartitionState.ABSENT : change.entity().partitionState();
-        Value[] before = after.copyOfSlots();
-        for (Difference difference : change.differences()) {
+        PartitionState before = change.action() == Action.CREATED ? PartitionState.ABSENT : undo(change.differences(), after);
+        return new PartitionChange(change.entity(), before, after, change.at(), change.baseOffset());
+    }
+
+    private static PartitionState undo(List<Difference> differences, PartitionState after) {
+        Value[] before = RareValues.filled(Value.NONE);
+        int changed = 0;
+        for (Difference difference : differences) {
             int slot = PartitionState.slot(difference.attribute());
             if (slot < PartitionState.SLOTS) {
                 before[slot] = difference.before();
+                changed |= 1 << slot;
             }
         }
-        return new PartitionChange(change.entity(), change.action() == Action.CREATED ? PartitionState.ABSENT
-            : PartitionState.of(before, after.others()), after, change.at(), change.baseOffset());
+        return after.with(changed, PartitionState.of(before, Values.NONE));
     }
 
     /** Whether no later record has changed the partition so far. */

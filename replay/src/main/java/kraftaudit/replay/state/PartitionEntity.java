@@ -52,6 +52,17 @@ final class PartitionEntity extends Entity {
         reset(state);
     }
 
+    /** A copy that belongs to a frozen topic. */
+    private PartitionEntity(PartitionEntity original) {
+        super(original.hashCode(), original.serial(), original.isNamed());
+        this.topic = original.topic.frozen();
+        this.topicMost = original.topicMost;
+        this.topicLeast = original.topicLeast;
+        this.number = original.number;
+        this.first = original.first;
+        reset(original.partitionState());
+    }
+
     @Override
     public Kind kind() {
         return Kind.PARTITION;
@@ -146,7 +157,7 @@ final class PartitionEntity extends Entity {
 
     @Override
     Entity frozen() {
-        PartitionEntity copy = new PartitionEntity(topic.frozen(), number, partitionState(), first);
+        PartitionEntity copy = new PartitionEntity(this);
         copy.later = later == null ? null : later.clone();
         copy.setBy(earlierSlots, earlier());
         copy.setBy(lastSlots, last());

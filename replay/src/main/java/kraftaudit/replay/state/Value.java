@@ -186,6 +186,10 @@ public sealed interface Value {
             return IntStream.range(0, count).map(this::get);
         }
 
+        int[] toArray() {
+            return many == null ? Arrays.copyOf(new int[] {first, second, third}, count) : many.clone();
+        }
+
         /** The id at an index. */
         public int get(int index) {
             if (index < 0 || index >= count) {
