@@ -78,7 +78,7 @@ public final class QuorumLines {
         Optional<Facts> facts = row.facts();
         return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
             facts.map(known -> QuorumWords.voters(known.voters())).orElse(""),
-            facts.isEmpty() ? QuorumWords.missing(row.place()) : String.join("; ", news(row.first().orElseThrow())),
+            facts.isEmpty() ? QuorumWords.missing(row.place()) : String.join("; ", news(row.first().orElseThrow(), row.from())),
             QuorumWords.proof(row), facts.map(QuorumWords::level).orElse(""), facts.isEmpty() ? "" : QuorumWords.check(row));
     }
 
@@ -87,7 +87,7 @@ public final class QuorumLines {
     }
 
     /** What changes at a high watermark. */
-    private List<String> news(long highWatermark) {
+    private List<String> news(long highWatermark, long time) {
         Facts now = factsAt(highWatermark).orElseThrow();
         Optional<Facts> before = factsAt(highWatermark - 1);
         List<String> news = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class QuorumLines {
             news.add("cluster id recorded");
         }
         if (now.disputed() && before.filter(Facts::disputed).isEmpty()) {
-            Split.all(cluster).forEach(split -> news.add(split.sides()));
+            Split.all(cluster).forEach(split -> news.add(split.sidesWithTimes(cluster, time)));
         }
         return news;
     }

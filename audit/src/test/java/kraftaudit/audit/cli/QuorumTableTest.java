@@ -137,6 +137,13 @@ class QuorumTableTest {
         assertTrue(String.join(" ", voters.lines().subList(0, 2)).contains(answer), voters.out());
     }
 
+    /** The row has the time of the main branch, and the diagnosis that of the other one. */
+    @Test
+    void aSplitSaysWhenEachSideBegan() {
+        String voters = Ran.run("voters", Samples.folder("split-quorum").toString()).flat();
+        assertTrue(voters.contains("controllers 1 and 2 (since 07:48:29Z) against 3, 4 and 5 (since 07:48:45Z)"), voters);
+    }
+
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#names")
     void auditAndVotersAgreeAboutTheClusterIdCheck(String sample) {
