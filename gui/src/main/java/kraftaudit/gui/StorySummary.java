@@ -96,7 +96,7 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
     void plan(Paragraphs out) {
         out.heading("What to do");
         if (triage.plan().isEmpty()) {
-            out.text("What was examined calls for no action now.");
+            out.text("No action is needed.");
         } else if (triage.diagnoses().size() > 1) {
             out.text("This plan covers every diagnosis.", "small");
         }
