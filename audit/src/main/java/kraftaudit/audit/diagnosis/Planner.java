@@ -118,8 +118,8 @@ final class Planner {
             return Optional.empty();
         }
         return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node. Then "
-            + "concatenate their verified.txt files on any machine and run the second, which says whether you can start.", List.of(),
-            changes.stream().map(Task::verification).toList()));
+            + "concatenate their verified.txt files on any machine and run the second, which says whether you can start.",
+            List.of(), changes.stream().map(Task::verification).toList()));
     }
 
     /** The planner itself words the steps that keep nodes down and start them, so there is only one of each. */
