@@ -2,6 +2,7 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
@@ -20,21 +21,42 @@ import kraftaudit.replay.crash.Step;
  */
 public record Repairs(List<Action> actions, Repair repair) {
     /** The repair comes last, because it depends on which nodes the other actions hold back and which folders they change. */
-    public static Repairs of(Analysis analysis, List<Action> wanted) {
+    public static Repairs of(Analysis analysis, List<Action> asked) {
         Nodes nodes = Nodes.of(analysis);
         RestartModel model = Nodes.model(analysis);
-        List<Action> plan = Planner.ordered(nodes, wanted);
-        boolean startsAny = analysis.recovery().isPresent() || plan.stream().flatMap(action -> action.effects().stream())
-            .anyMatch(step -> step instanceof Step.Start && model.cluster().down().contains(step.node()));
-        Repair repair = !startsAny ? Repair.NONE : RepairPlanner.plan(model.cluster(),
-            plan.stream().flatMap(action -> action.effects().stream()).toList(), Plan.heldBack(nodes, wanted));
+        boolean onlyStartIsLeft = analysis.recovery().isEmpty() && hasWhollyCrashed(nodes) && asked.stream().map(Action::type)
+            .allMatch(type -> type == Type.CHECK || type == Type.FOLLOW_UP);
+        List<Action> wanted = onlyStartIsLeft ? with(asked, Action.start(nodes.all())) : asked;
+        List<Step> steps = Planner.ordered(nodes, wanted).stream().flatMap(action -> action.effects().stream()).toList();
+        boolean startsAny = analysis.recovery().isPresent()
+            || steps.stream().anyMatch(step -> step instanceof Step.Start && model.cluster().down().contains(step.node()));
+        Repair repair = startsAny ? RepairPlanner.plan(model.cluster(), steps, Plan.heldBack(nodes, wanted)) : Repair.NONE;
         List<Action> actions = new ArrayList<>(wanted);
+        if (onlyStartIsLeft && repair.equals(Repair.NONE)) {
+            actions.add(Action.of(Type.START, nodes.all(), "A plain start is safe for every message that is on a disk. The last "
+                + "seconds before the crash can be gone without a sign."));
+        } else if (!startsAny && model.cluster().hasUnfitMajority()
+            && wanted.stream().noneMatch(action -> action.type() == Type.RECOVER_QUORUM)) {
+            actions.add(RepairActions.recovery(analysis, model.cluster().voters(),
+                "Unless you find a sound metadata log for a majority of the voters, recover the quorum."));
+        }
         // An empty disk must not be formatted yet, and a script would be out of date when the hold is lifted.
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());
         actions.removeIf(action -> action.type().compareTo(Type.CHECK) > 0 && !action.nodes().isEmpty()
             && held.containsAll(action.nodes()) && (!action.tasks().isEmpty() || hasOnlyEmptyDisks(analysis, action.nodes())));
         actions.addAll(RepairActions.of(analysis, model, repair, nodes::name));
         return new Repairs(actions, repair);
+    }
+
+    private static List<Action> with(List<Action> actions, Action last) {
+        return Stream.concat(actions.stream(), Stream.of(last)).toList();
+    }
+
+    /** Whether all nodes are known to be down, not all of them cleanly, and the folders of every broker were examined. */
+    private static boolean hasWhollyCrashed(Nodes nodes) {
+        return nodes.all().stream().allMatch(id -> nodes.liveness(id).isKnownDown())
+            && nodes.brokers().stream().anyMatch(id -> nodes.liveness(id).mayHaveLostWrites())
+            && nodes.examined().containsAll(nodes.brokers());
     }
 
     private static boolean hasOnlyEmptyDisks(Analysis analysis, List<Integer> nodes) {

@@ -73,8 +73,8 @@ final class GuideBuilder {
         // Nobody knows which of the two sets counts.
         boolean undecided = recovery.sure().size() > 1 && !recovery.sure().equals(recovery.former());
         return List.of(words("You need no recovery if " + (undecided ? majority(recovery.sure()) + ", or " : "")
-            + majority(recovery.former()) + " still have their own directories"
-            + (recovery.dynamic() ? " and addresses. They can then elect a leader by themselves."
+            + majority(recovery.former()) + " still have their own, undamaged directories"
+            + (recovery.dynamic() ? " and their addresses. They can then elect a leader by themselves."
                 : ". They can then elect a leader, once all nodes have their present addresses in `controller.quorum.voters`.")
             + " In that case, copy them and run `audit`, which says whether a start is safe."));
     }

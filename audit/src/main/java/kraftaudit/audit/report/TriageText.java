@@ -142,17 +142,19 @@ public final class TriageText {
 
                 Run each command on the nodes that its step names, as Kafka's user or as root, in the folder above
                 `fix`. The script needs Java 17. Set `OLD` to a folder outside the log directories: whatever is
-                saved or moved aside goes there. If the script does not find a log directory, set `DATA` to it.
-                `COPIES` stands for the copies that were audited.
+                saved or moved aside goes there. If the script does not find a log directory, set `DATA` to it,
+                and run the step once for each. `COPIES` stands for the copies that were audited.
 
                 `sh fix/fix.sh --dry-run STEP` previews a step, and any step can be run again with the same `OLD`.
                 If the script prints STOPPED, do not go on.
 
                 """);
         }
-        if (pressing.size() > 1) {
+        List<Diagnosis> others = answers.triage().diagnoses().stream().skip(1).filter(one -> one.urgency() != Urgency.OVER)
+            .toList();
+        if (!others.isEmpty()) {
             text.append("## Also\n\n");
-            pressing.stream().skip(1).limit(FURTHER)
+            others.stream().limit(FURTHER)
                 .forEach(one -> paragraph(text, "**" + one.urgency().label() + "** ", one.summary()));
         }
         text.append("""

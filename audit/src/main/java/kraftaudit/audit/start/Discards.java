@@ -18,6 +18,7 @@ import kraftaudit.replay.crash.Offsets;
 /** N06 and N08: the messages that leave their partition whoever leads. The plan saves them, so they are not lost yet. */
 final class Discards {
     private final RestartModel model;
+    private final boolean wasRepaired;
 
     /** Why a broker would give messages up. */
     private enum Reason { OTHER_BRANCH, HOLE, GAP, BEHIND_GAP, UNUSED_FOLDER, END_UNKNOWN }
@@ -25,13 +26,14 @@ final class Discards {
     private record Group(int broker, Reason reason) {
     }
 
-    private Discards(RestartModel model) {
+    private Discards(RestartModel model, boolean wasRepaired) {
         this.model = model;
+        this.wasRepaired = wasRepaired;
     }
 
     /** One problem for each broker and reason. */
     static List<Problem> of(Analysis analysis, RestartModel model, List<Loss> losses) {
-        Discards discards = new Discards(model);
+        Discards discards = new Discards(model, !losses.isEmpty() && EarlierRepairs.marks(analysis).findAny().isPresent());
         Map<Group, List<Loss>> groups = losses.stream().collect(Collectors.groupingBy(
             loss -> new Group(loss.broker(), discards.reason(loss)),
             () -> new TreeMap<>(Comparator.comparing(Group::reason).thenComparingInt(Group::broker)), Collectors.toList()));
@@ -78,6 +80,8 @@ final class Discards {
         if (reason == Reason.GAP) {
             why = "Broker " + node.id() + " lacks " + OffsetWords.some(offsets)
                 + ". Consumers would miss those whenever it leads.";
+        } else if (wasRepaired) {
+            why += " If the folder OLD of the earlier repair has them already, you can skip the step that saves them.";
         }
         List<String> reasons = Stream.concat(Stream.of(why), OffsetWords.meaning(offsets.keySet()).stream()).toList();
         String summary = "Do not start broker " + node.id() + ": " + what + ".";

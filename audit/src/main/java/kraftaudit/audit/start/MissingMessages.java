@@ -20,6 +20,8 @@ import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.DiskContents;
 import kraftaudit.replay.crash.BestReplica;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
@@ -85,8 +87,8 @@ final class MissingMessages {
         Offsets onDisks = Stream.concat(logs(partition).map(ReplicaLog::records),
             partition.leftovers().stream().map(ClusterAtEnd.Leftover::records)).reduce(Offsets.NONE, Offsets::plus);
         ClusterAtEnd.Replica witness = partition.replicas().stream()
-            .max(Comparator.comparingLong(replica -> replica.log().orElseThrow().highWatermark())).orElseThrow();
-        long highWatermark = witness.log().orElseThrow().highWatermark();
+            .max(Comparator.comparingLong(replica -> highWatermark(partition, replica))).orElseThrow();
+        long highWatermark = highWatermark(partition, witness);
         model.outlooks().get(partition.name()).served(witness.broker())
             .ifPresent(folder -> witnesses.put(partition.name(), folder));
         Offsets missing = Offsets.between(log.start(), highWatermark).minus(onDisks);
@@ -109,6 +111,21 @@ final class MissingMessages {
                 .flatMap(recovered -> recovered.openTransactions().stream().findFirst())
                 .ifPresent(offset -> openTransactions.put(partition.name(), offset));
         }
+    }
+
+    /** A checkpoint outlives its folder. It shows no loss if the folder may only have been renamed. */
+    private long highWatermark(Partition partition, ClusterAtEnd.Replica replica) {
+        ReplicaLog log = replica.log().orElseThrow();
+        if (!log.folder().isEmpty()) {
+            return log.highWatermark();
+        }
+        List<DiskContents> disks = analysis.replicas().node(replica.broker()).stream()
+            .flatMap(node -> node.node().disks().stream()).map(Disk::contents).toList();
+        boolean mayBeRenamed = disks.stream().anyMatch(disk -> !disk.misnamed().isEmpty())
+            || model.outlooks().get(partition.name()).replicas().stream()
+                .anyMatch(other -> other.broker() == replica.broker() && other.folder().isPresent());
+        return mayBeRenamed ? 0
+            : disks.stream().flatMapToLong(disk -> disk.offsets().highWatermark(partition.name()).stream()).max().orElse(0);
     }
 
     /** The records in the gaps of a log that has gone on in a later epoch, and so may have been served as it is. */

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import kraftaudit.reader.folder.RecoveredLog.Run;
 import kraftaudit.reader.folder.SoundBatches.Batch;
 
@@ -47,16 +46,18 @@ public final class LogRecovery {
             recovery.open.values().stream().sorted().toList());
     }
 
-    /** Kafka does not look at a segment below the recovery point, but an earlier crash can have left it short. */
+    /** Kafka does not look at a segment below the recovery point, but it can be short or torn. */
     private void join(long base, long next) throws IOException {
         try (SegmentHeaders headers = new SegmentHeaders(folder, base)) {
             headers.skipTowards(Long.MAX_VALUE);
-            OptionalLong reached = headers.length() == 0 ? OptionalLong.of(base) : OptionalLong.empty();
+            long reached = base;
             for (Optional<SegmentHeaders.Header> header = headers.next(); header.isPresent(); header = headers.next()) {
-                reached = OptionalLong.of(header.get().end());
+                reached = header.get().end();
             }
-            if (headers.isAtEnd() && reached.orElse(next) < next) {
-                gaps.add(new Run(-1, reached.getAsLong(), next));
+            // Otherwise it goes on in a format from before Kafka 0.11, whose offsets are not read.
+            boolean ends = headers.isAtEnd() || headers.flaw().isPresent();
+            if (ends && reached < next) {
+                gaps.add(new Run(-1, reached, next));
             }
         }
     }

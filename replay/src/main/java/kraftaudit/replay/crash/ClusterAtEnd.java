@@ -116,8 +116,12 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
      * best log before anything can be said about a start.
      */
     public boolean isUnsettled() {
-        boolean unfitMajority = !voters.isEmpty() && isMajority(stoppedWith(MetadataLog.UNFIT));
-        return !stoppedWith(MetadataLog.LACKS_DECISIONS).isEmpty() || unfitMajority && !partitions.isEmpty();
+        return !stoppedWith(MetadataLog.LACKS_DECISIONS).isEmpty() || hasUnfitMajority();
+    }
+
+    /** Whether the partitions depend on a quorum that stopped voters with unfit logs can form among themselves. */
+    public boolean hasUnfitMajority() {
+        return !voters.isEmpty() && !partitions.isEmpty() && isMajority(stoppedWith(MetadataLog.UNFIT));
     }
 
     private List<Integer> stoppedWith(MetadataLog log) {
