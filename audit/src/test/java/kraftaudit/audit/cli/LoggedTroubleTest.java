@@ -210,6 +210,16 @@ class LoggedTroubleTest {
         assertTrue(events.contains("SETTING_REQUEST_REFUSED") && !events.contains("s3cret"), events);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ts=1 msg=\"[2026-12-25 21:25:42,994] %s\" stream=stdout", "25 Dec 2026 21:25:42,994 %s"})
+    void aHaltInAFewLinesOfAnotherFormIsNoAllClear(String form) throws IOException {
+        auditWith(FULL_DISK.resolve("logs/server.log.xz"),
+            text -> text.substring(0, text.indexOf('\n', text.indexOf("Kafka Server started")) + 1)
+                + form.formatted("ERROR Shutdown broker because all log dirs in /data have failed (kafka.log.LogManager)"));
+        Ran ran = Ran.run("logs", folder.toString());
+        assertTrue(ran.flat().contains("no log directory is usable"), ran.out());
+    }
+
     @Test
     void anUnknownErrorIsNoAllClear() throws IOException {
         Ran ran = forge("ERROR The capacitor is empty (kafka.Flux)");

@@ -188,6 +188,9 @@ public final class EntryReader {
             }
             if (head == null) {
                 notUnderstood += text.isBlank() || ScriptLines.isRoutine(text) ? 0 : 1;
+                head = open == null ? null : Heads.errorWithin(text);
+            }
+            if (head == null) {
                 return;
             }
             if (writer == Writer.PLAIN && head.isOfCoordinator()) {

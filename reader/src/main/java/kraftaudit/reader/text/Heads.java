@@ -10,6 +10,7 @@ import java.util.List;
 final class Heads {
     private static final int LONGEST_NAME = 300;
     private static final String BEFORE_TEXT = " - ";
+    private static final String ERROR = " ERROR ";
     private static final boolean[] NAME_PARTS = new boolean[128];
 
     static {
@@ -45,6 +46,16 @@ final class Heads {
         at = skipSpaces(line, at);
         Head head = withLogger(stamp, level, line, line.startsWith("]", at) ? skipSpaces(line, at + 1) : at);
         return stamp.isKnown() || !head.logger().isEmpty() ? head : null;
+    }
+
+    /** The error in a line of an unknown form, without a time. Null if it has none. A few such lines can hold a node's end. */
+    static Head errorWithin(String line) {
+        int level = line.indexOf(ERROR);
+        if (level < 0) {
+            return null;
+        }
+        int text = level + ERROR.length();
+        return withLogger(Stamp.NONE, Level.ERROR, line, skipSpaces(line, line.startsWith("- ", text) ? text + 1 : text));
     }
 
     /** Whether there is a time at a position, bare or in brackets. */
