@@ -26,10 +26,6 @@ import kraftaudit.replay.nodes.CauseKind;
 
 /** Groups the findings of a report by root cause, and ranks the groups. */
 final class Grouping {
-    private static final String LIFT_HOLD = " To bring the node back, wait until the other voters have a leader, move its "
-        + "__cluster_metadata-0 out of the log directory, and repeat the audit. If they are no majority, use `kraft-audit "
-        + "recover`.";
-
     private final AuditReport report;
     private final Map<Finding, ClusterReport> clusterOf = new IdentityHashMap<>();
     private final Map<Key, Group> groups = new LinkedHashMap<>();
@@ -153,7 +149,7 @@ final class Grouping {
         }
         boolean unfounded = usual.holdsBack() && !scene.isOfCurrentCopy();
         Action.Type type = unfounded ? Action.Type.CHECK : usual;
-        String text = advice + (type == Action.Type.HOLD ? LIFT_HOLD : "");
+        String text = advice + (type == Action.Type.HOLD ? Scene.LIFT_HOLD : "");
         return List.of(assessment.needs(Action.of(type, scene.node(), text)));
     }
 

@@ -17,7 +17,7 @@ final class QuorumFaults {
         + "program, or copied in from another log.";
     private static final String REJOIN = "Once the quorum has a leader, remove %s with `kafka-metadata-quorum.sh "
         + "remove-controller` and add it again with `add-controller`, one voter at a time.";
-    private static final String FORMAT_AGAIN = "Format %s again, but only if a majority of the other voters holds every "
+    private static final String FORMAT_AGAIN = "%s again, but only if a majority of the other voters holds every "
         + "committed record. Stop it first, and move meta.properties and __cluster_metadata-0 out of its log directory. Leave "
         + "partition folders where they are.";
 
@@ -35,19 +35,29 @@ final class QuorumFaults {
     }
 
     /**
-     * Empty for a note, and for a rule about something else.
+     * Empty for most notes, and for a rule about something else.
      *
      * @param first whether it is the first finding of its rule. Only that one gets commands, as there can be hundreds
      */
     static Optional<Assessment> of(Scene scene, boolean first) {
         Finding finding = scene.finding();
         if (finding.severity() == Severity.NOTE) {
-            return Optional.empty();
+            return finding.ruleId().equals("R07") ? Optional.of(observerIsAhead(scene)) : Optional.empty();
         }
         return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
             .because(FindingWords.detail(finding))
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
+    }
+
+    private static Assessment observerIsAhead(Scene scene) {
+        Finding finding = scene.finding();
+        return Assessment.of(Urgency.UNCERTAIN, finding.ruleId(), "The metadata log of " + scene.nodeName()
+            + " goes much further than those of the controllers.").about(scene.node()).as(Assessment.Role.DETAIL)
+            .because("Either the controllers were copied long before it, or they have lost metadata.")
+            .because(FindingWords.detail(finding))
+            .needs(Action.of(Type.CHECK, scene.voters(), "Copy the log directory again, and repeat the audit. If the controllers "
+                + "are down, start none of them before that."));
     }
 
     /** Each table passes a rule that it does not have to the next; the last one answers null. */
@@ -56,7 +66,8 @@ final class QuorumFaults {
             case "E01" -> new Fault("The leader epochs in the metadata log of " + scene.nodeName() + " are out of order.",
                 "A batch header is damaged, segments of two nodes are in one folder, or an older copy was restored and "
                     + "continued.",
-                scene.hold("Do not start the node, because it would vote with this log."), scene.compare(Type.CHECK));
+                scene.holdUntilRefilled("Do not start the node, because it would vote with this log."),
+                scene.compare(Type.CHECK));
             case "E02" -> new Fault("The quorum may have split: " + scene.concernedName()
                 + " were both leader of the same epoch.",
                 "A voter has voted twice. Its quorum-state was lost, it was formatted again, or two nodes have the same id.",
@@ -138,7 +149,7 @@ final class QuorumFaults {
                     + "every majority.", scene.onConcerned(Type.FOLLOW_UP,
                     "Install the release of Kafka that the other voters run."));
             case "V15" -> new Fault("The list of voters " + scene.place() + " has a negative node id.", NOT_KAFKA,
-                scene.hold("Do not start the node from these files."), scene.compare(Type.CHECK));
+                scene.holdUntilRefilled("Do not start the node from these files."), scene.compare(Type.CHECK));
             case "V20" -> new Fault("A feature level that is in force is not supported by " + scene.concernedName() + ".",
                 "The node was downgraded to an older release of Kafka, or it is gone and was never unregistered.",
                 scene.onConcerned(Type.FOLLOW_UP, "Install the release of Kafka that the other nodes run. If the node is gone "
@@ -168,7 +179,13 @@ final class QuorumFaults {
                     + "keep its manifest.json with the case. Otherwise find out who replaced the metadata log."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
-                + "truncated its log.", scene.hold("Do not start the node from this checkpoint."), scene.compare(Type.CHECK));
+                + "truncated its log.", scene.holdUntilRefilled("Do not start the node from this checkpoint."),
+                scene.compare(Type.CHECK));
+            case "C04" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about a feature level.",
+                "The checkpoint is from another cluster or branch, or the node skipped records (KAFKA-14203).",
+                scene.holdUntilRefilled("Do not start the node from this checkpoint."), scene.compare(Type.CHECK));
+            case "C05" -> new Fault("The name of a checkpoint of " + scene.nodeName() + " has another epoch than the log.",
+                "The file was renamed, or it is from another branch of the log.", scene.compare(Type.FOLLOW_UP));
             case "C12" -> new Fault("The controllers were formatted with different lists of voters.",
                 "`kafka-storage.sh format` got different options on " + scene.nodeName() + " than on another controller. If two "
                     + "lists each have a majority of their own, two quorums form (KAFKA-19489).",
@@ -212,9 +229,9 @@ final class QuorumFaults {
     private static Fault ofClusterId(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
         String fails = provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
-        Action build = Action.of(Type.FOLLOW_UP, scene.voters(), "Find out whether this build of Kafka has KIP-1262; no release "
-            + "up to 4.4 does. If it has, repeat the audit with its record key and first level, as in --profile "
-            + "key=30,level=34.");
+        Action build = Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs; no release up to 4.4 has "
+            + "KIP-1262. If yours has it with another record key or first level than this report assumes, repeat the audit with "
+            + "--profile key=KEY,level=LEVEL. If the numbers are right, report this to those who made the build.");
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
             + "format every new node with --cluster-id. A node that was formatted without that option needs the record to learn "
             + "the id.");
@@ -228,17 +245,18 @@ final class QuorumFaults {
             case "M12" -> new Fault(fails + "a second, different cluster id is recorded " + scene.place() + ".",
                 "The controllers were formatted with different ids, or these are the files of two clusters.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "Compare cluster.id in meta.properties with the id that the brokers "
-                    + "use."), Action.of(Type.FOLLOW_UP, FORMAT_AGAIN.formatted("a node with the wrong cluster id")));
+                    + "use."), Action.of(Type.FOLLOW_UP,
+                        FORMAT_AGAIN.formatted("If a controller has another id, format it")));
             case "M13" -> new Fault(fails + "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
                 + "it.", "An upgrade wrote its records in the wrong order, or this build of Kafka uses that record key for "
                 + "something else.", build);
             case "M14" -> new Fault(fails + scene.concernedName() + " has another cluster id than the metadata log.",
                 "The node was formatted with the wrong id, or its directory is from another cluster.",
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it is another one, "
-                    + "do not edit meta.properties."));
+                    + "do not edit meta.properties. If it is this one, keep a copy of that file and correct its cluster.id."));
             case "M16" -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
-                "`kafka-storage.sh format` got a new random id on each node, or the volume of " + scene.nodeName()
-                    + " is from another cluster.",
+                "The id of " + scene.nodeName() + " differs from that of other nodes. Its volume is from another cluster, or "
+                    + "`kafka-storage.sh format` got a new random id on each node.",
                 Action.of(Type.FOLLOW_UP, "Find out which cluster id the clients and brokers use, and whether " + scene.nodeName()
                     + " has it."), Action.of(Type.FOLLOW_UP, "On a node that has another id and has never run, move the log "
                     + "directory aside and format a new one with the right id. If it has run, keep a copy of meta.properties and "
@@ -255,15 +273,16 @@ final class QuorumFaults {
         return switch (scene.finding().ruleId()) {
             case "I07" -> new Fault("The disk of " + scene.nodeName() + " has the same directory id as that of another node.",
                 "A volume was cloned, or a log directory was copied from one node to the other.",
-                Action.of(Type.FOLLOW_UP, "See which node the list of voters has with that directory id: " + scene.nodeName()
-                    + " or the other one.").tool("voters", "--details"),
-                Action.of(Type.FOLLOW_UP, FORMAT_AGAIN.formatted("the node that only has a clone of the disk")));
+                Action.of(Type.FOLLOW_UP, "See which of " + scene.name(scene.withSameDirectoryId())
+                    + " the list of voters has with that directory id.").tool("voters", "--details"),
+                Action.of(Type.FOLLOW_UP, FORMAT_AGAIN.formatted("Format the node that only has a clone of the disk")));
             case "R03" -> new Fault("Two unrelated metadata logs have the same cluster id.",
                 "Controllers were formatted again with the old id, or two quorums were formatted at once (KAFKA-19489). Test "
                     + "clusters with a fixed id look the same.",
                 Action.of(Type.HOLD, "Start no node and restart no broker: a new quorum overwrites the old metadata on the "
-                    + "brokers."), Action.of(Type.CHECK, "Find out which log belongs to the cluster. If controllers were "
-                    + "formatted again, stop them and recover from a copy of the old log.").tool("compare", ""));
+                    + "brokers."), Action.of(Type.CHECK, "Find out which log belongs to the cluster. If any of "
+                    + scene.votersName() + " were formatted again, stop them and recover from a copy of the old log.")
+                    .tool("compare", ""));
             case "R04" -> new Fault("Two different disks claim to be " + scene.nodeName() + ".",
                 "The copies include an old disk or a backup, or two nodes have the same node.id.",
                 Action.of(Type.FOLLOW_UP, scene.node(), "If two machines run with this id, stop the one whose directory id is "

@@ -13,10 +13,16 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
 record Scene(Finding finding, Optional<ClusterReport> cluster) {
+    /** What lifts the hold on a node whose own metadata log is at fault. */
+    static final String LIFT_HOLD = " To bring the node back, wait until the other voters have a leader, move its "
+        + "__cluster_metadata-0 out of the log directory, and repeat the audit. If they are no majority, use `kraft-audit "
+        + "recover`.";
+
     private Optional<CopyHistory> copy() {
         return cluster.flatMap(report -> report.cluster().copy(finding.where().copy()));
     }
@@ -29,6 +35,14 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     /** The nodes that the finding names, or else the one whose files show it. */
     List<Integer> concerned() {
         return finding.nodes().isEmpty() ? node() : finding.nodes();
+    }
+
+    /** The nodes that have a copy with the same directory id as the one that shows the finding. */
+    List<Integer> withSameDirectoryId() {
+        Optional<DirectoryId> id = copy().flatMap(copy -> copy.id().directoryId());
+        return cluster.stream().flatMap(report -> report.cluster().copies().stream())
+            .filter(other -> id.isPresent() && other.id().directoryId().equals(id))
+            .flatMapToInt(other -> other.id().nodeId().stream()).distinct().sorted().boxed().toList();
     }
 
     List<Integer> voters() {
@@ -78,12 +92,19 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
         return Action.of(isOfCurrentCopy() ? Type.HOLD : Type.CHECK, concerned(), words);
     }
 
+    Action holdUntilRefilled(String words) {
+        return hold(isOfCurrentCopy() ? words + LIFT_HOLD : words);
+    }
+
     Action holdAll() {
         return Action.of(Type.HOLD, "Start no node that is down, and keep every copy.");
     }
 
     Action compare(Type type) {
-        return Action.of(type, "Compare the copies of " + votersName() + ", to see where their logs differ.").tool("compare", "");
+        boolean isOnlyCopy = cluster.filter(report -> report.cluster().copies().size() == 1).isPresent();
+        String words = isOnlyCopy ? "Add a copy of another node, and compare it with that of " + nodeName()
+            : "Compare the copies of " + votersName();
+        return Action.of(type, words + ", to see where their logs differ.").tool("compare", "");
     }
 
     /** Shows the record of the finding. */

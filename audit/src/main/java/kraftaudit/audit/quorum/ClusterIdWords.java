@@ -62,9 +62,21 @@ public final class ClusterIdWords {
         }
         List<String> rules = brokenRules(table);
         String otherwise = rules.isEmpty() ? "the nodes have different cluster ids in meta.properties"
-            : (rules.size() == 1 ? "rule " : "rules ") + English.and(rules) + Names.verb(rules.size(), "is", "are") + " broken";
+            : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
         return Optional.of(table.rows().stream().flatMap(row -> row.facts().stream()).map(QuorumRow.Facts::check)
             .filter(ClusterIdCheck::fails).findFirst().flatMap(QuorumWords::whyCheckDidNotPass).orElse(otherwise));
+    }
+
+    private static String whyBroken(String rule) {
+        return switch (rule) {
+            case "M10" -> "a cluster id record is missing";
+            case "M11" -> "the metadata.version was raised without a new cluster id record";
+            case "M12" -> "a second, different cluster id is recorded";
+            case "M13" -> "the cluster id was recorded before the metadata.version supported it";
+            case "M14" -> "a node has another cluster id than the metadata log";
+            case "M17" -> "a checkpoint does not have exactly one cluster id record";
+            default -> "the cluster id records are not as KIP-1262 requires";
+        };
     }
 
     private static List<QuorumRow> decided(QuorumTable table) {

@@ -1,8 +1,11 @@
 package kraftaudit.audit.rules;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,8 +15,8 @@ import kraftaudit.audit.Where;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CheckpointFacts;
-import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.VoterSet;
 
 /** The cluster ids with which nodes were formatted, and M16, which compares them. */
@@ -89,8 +92,10 @@ final class FormattedIds {
         verdict.examined(identified.size());
         List<String> ids = identified.stream().map(n -> n.clusterId().get()).distinct().sorted().toList();
         if (ids.size() > 1) {
-            String first = identified.get(0).clusterId().get();
-            Node other = identified.stream().filter(n -> !n.clusterId().get().equals(first)).findFirst().orElseThrow();
+            Map<String, Long> holders = identified.stream()
+                .collect(Collectors.groupingBy(n -> n.clusterId().get(), LinkedHashMap::new, Collectors.counting()));
+            String usual = Collections.max(holders.entrySet(), Map.Entry.comparingByValue()).getKey();
+            Node other = identified.stream().filter(n -> !n.clusterId().get().equals(usual)).findFirst().orElseThrow();
             verdict.broken(other.where(), "meta.properties cluster.id" + what, "one value", ids.stream().map(id -> id + " ("
                 + identified.stream().filter(n -> n.clusterId().get().equals(id)).map(n -> n.id().name())
                 .collect(Collectors.joining(", "))

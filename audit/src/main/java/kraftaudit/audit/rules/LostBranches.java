@@ -14,12 +14,14 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -142,8 +144,20 @@ final class LostBranches {
             .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + ". It is still on "
                 + English.and(change.holders()) + " until a restart truncates it, so never recover from "
                 + (change.holders().size() == 1 ? "that copy." : "those copies."));
-        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, "If you still want that change of the "
-            + "voters, repeat it with kafka-metadata-quorum.sh."));
+        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, howToRepeat(change)));
+    }
+
+    private static String howToRepeat(Transition change) {
+        Optional<VoterDifference> difference = change.change() instanceof Transition.Voters voters ? voters.difference()
+            : Optional.empty();
+        List<Integer> added = difference.stream().flatMap(known -> known.added().stream()).map(Voter::id).toList();
+        List<Integer> removed = difference.stream().flatMap(known -> known.removed().stream()).map(Voter::id).toList();
+        if (added.isEmpty() == removed.isEmpty()) {
+            return "If you still want that change of the voters, repeat it with kafka-metadata-quorum.sh.";
+        }
+        return "If you still want that change of the voters, repeat it with kafka-metadata-quorum.sh "
+            + (added.isEmpty() ? "remove-controller for " + Names.nodes("controller", removed)
+                : "add-controller on " + Names.nodes("controller", added)) + ".";
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */

@@ -62,13 +62,12 @@ public final class QuorumText {
 
     private void answers(QuorumTable table) {
         CaptureHistory cluster = table.cluster().cluster();
-        Split.all(cluster).forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
+        List<Split> splits = Split.all(cluster);
+        splits.forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
         Optional<List<Integer>> committed = at.isPresent() ? table.committedAt(at.getAsLong()) : Optional.empty();
         if (at.isPresent()) {
-            boolean reached = cluster.main().filter(main -> at.getAsLong() <= main.provenEnd()).isPresent();
             page.line(0, 2, "Committed voters at high watermark " + Names.number(at.getAsLong()) + ": "
-                + committed.map(English::list)
-                    .orElse(reached ? "not proven" : "not proven; it may never have been reached"));
+                + committed.map(English::list).orElseGet(() -> whyOpen(cluster, splits)));
         }
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
@@ -79,7 +78,17 @@ public final class QuorumText {
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
         page.line(0, 2, "Cluster id check: " + ClusterIdWords.summary(table));
-        cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main)));
+        String whose = splits.isEmpty() ? "" : " That is the log of " + splits.get(0).main().name() + ".";
+        cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
+    }
+
+    private String whyOpen(CaptureHistory cluster, List<Split> splits) {
+        long highWatermark = at.getAsLong();
+        if (cluster.main().filter(main -> highWatermark <= main.provenEnd()).isEmpty()) {
+            return "not proven; it may never have been reached";
+        }
+        boolean disputed = splits.stream().anyMatch(split -> highWatermark > split.offset());
+        return disputed ? "not proven, because each side has committed its own records" : "not proven";
     }
 
     private void lines(QuorumTable table) {

@@ -112,4 +112,14 @@ class ClusterIdNumbersTest {
     void theNumbersOfOneClusterAreNotHeldAgainstAnother() throws Exception {
         assertEquals(List.of(), broken(Samples.folder(OTHER_NUMBERS), Samples.folder("reconfiguration")));
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theNodeWhoseIdDiffersFromMostIsNamed(int node) throws IOException {
+        Path capture = copy("lost-voter-change");
+        Path identity = capture.resolve("node" + node + "/meta.properties");
+        Files.writeString(identity, Files.readString(identity).replaceFirst("cluster.id=.*", "cluster.id=AAAAAAAAAAAAAAAAAAAAAg"));
+        String said = Ran.run("audit", capture.toString()).flat();
+        assertTrue(said.contains("whether controller " + node + " has it"), said);
+    }
 }

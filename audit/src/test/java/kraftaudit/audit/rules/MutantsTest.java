@@ -116,7 +116,7 @@ class MutantsTest {
             Triage triage = Answers.of(report).triage();
             for (Diagnosis diagnosis : triage.diagnoses()) {
                 boolean grave = diagnosis.findings().stream().findFirst().filter(finding -> finding.severity() != Severity.NOTE
-                    && finding.ruleId().equals(mutant.rule()) && mutant.rule().matches("[EVMR]..")).isPresent();
+                    && finding.ruleId().equals(mutant.rule()) && mutant.rule().matches("[EVMR]..|C0[345]")).isPresent();
                 boolean plain = !diagnosis.summary().matches(".*(; expected|offset=|@[0-9]).*");
                 boolean caused = !diagnosis.why().isEmpty() && !diagnosis.cause().startsWith("What can cause this");
                 boolean concrete = triage.plan().stream().noneMatch(step -> step.text().contains("finding"))
