@@ -131,7 +131,7 @@ final class ClusterIdPresence {
                     verdict.broken(Where.cause(support.from().record()),
                         "metadata.version " + MetadataVersions.shown(support.level()),
                         "a ClusterIdRecord together with it", "the last one is at " + there.record().offset()
-                            + ", from before the level supported it");
+                            + ", from before the level was raised");
                 }
             }
         }
