@@ -81,7 +81,7 @@ final class Discards {
             why = "Broker " + node.id() + " lacks " + OffsetWords.some(offsets)
                 + ". Consumers would miss those whenever it leads.";
         } else if (wasRepaired) {
-            why += " If the folder OLD of the earlier repair has them already, you can skip the step that saves them.";
+            why += " The folder OLD of the earlier repair may have them already. Saving them again does no harm.";
         }
         List<String> reasons = Stream.concat(Stream.of(why), OffsetWords.meaning(offsets.keySet()).stream()).toList();
         String summary = "Do not start broker " + node.id() + ": " + what + ".";
