@@ -118,7 +118,8 @@ class ClusterIdNumbersTest {
     void theNodeWhoseIdDiffersFromMostIsNamed(int node) throws IOException {
         Path capture = copy("lost-voter-change");
         Path identity = capture.resolve("node" + node + "/meta.properties");
-        Files.writeString(identity, Files.readString(identity).replaceFirst("cluster.id=.*", "cluster.id=AAAAAAAAAAAAAAAAAAAAAg"));
+        Files.writeString(identity,
+            Files.readString(identity).replaceFirst("cluster.id=.*", "cluster.id=AAAAAAAAAAAAAAAAAAAAAg"));
         String said = Ran.run("audit", capture.toString()).flat();
         assertTrue(said.contains("whether controller " + node + " has it"), said);
     }
