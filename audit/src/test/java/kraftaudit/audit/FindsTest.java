@@ -57,7 +57,7 @@ class FindsTest {
         assertEquals(Severity.NOTE, ahead.severity());
         assertTrue(ahead.found().endsWith("they were copied long before it, or lost the rest"), ahead.found());
         assertTrue(run(0, "audit", Samples.folder("finds/controllers-copied-earlier")).replaceAll("\\s+", " ")
-            .matches(".*UNCERTAIN Voters .* they were copied long before it, or lost the rest .*"));
+            .matches(".*UNCERTAIN The metadata log of \\w+ \\d+ goes much further than those of the controllers.*"));
     }
 
     /** Node 1 wrote on while the others elected node 2, which added a voter at one of these offsets. */
