@@ -230,8 +230,8 @@ final class QuorumFaults {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
         String fails = provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
         Action build = Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs; no release up to 4.4 has "
-            + "KIP-1262. If yours has it with another record key or first level than this report assumes, give those to --profile "
-            + "and repeat the audit. If the numbers are right, report this to those who made the build.");
+            + "KIP-1262. If yours has it with another record key or first level than this report assumes, give those to "
+            + "--profile and repeat the audit. If the numbers are right, report this to those who made the build.");
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
             + "format every new node with --cluster-id. A node that was formatted without that option needs the record to learn "
             + "the id.");
