@@ -12,7 +12,7 @@ import kraftaudit.replay.nodes.CauseKind;
 
 /** How the findings of a rule are treated where they bring no assessment of their own. */
 final class RuleDefaults {
-    private static final Set<String> UNCERTAIN_NOTES = Set.of("F14", "R07", "R08");
+    private static final Set<String> UNCERTAIN_NOTES = Set.of("F14", "R08");
     private static final Map<String, Type> ACTIONS = Map.of(
         "F01", Type.CHECK,
         "F02", Type.CHECK,
@@ -21,7 +21,6 @@ final class RuleDefaults {
         "F13", Type.HOLD,
         "F14", Type.HOLD,
         "C02", Type.REPAIR_FILES,
-        "C04", Type.HOLD,
         "C06", Type.SAVE);
     private static final Map<String, CauseKind> CAUSES = Map.of(
         "I11", CauseKind.DISK_REPLACED,
