@@ -14,11 +14,14 @@ public final class SegmentHeaders implements AutoCloseable {
     private static final int PRODUCER_AT = 43;
     private static final int TRANSACTIONAL = 0x10;
     private static final int INDEX_ENTRY = 8;
+    private static final int PAGE = 4096;
 
     private final Path folder;
     private final long base;
     private final OpenFile file;
     private final long length;
+    private ByteBuffer page = ByteBuffer.allocate(0);
+    private long pageAt;
     private long position;
     private long offset;
     private Optional<Flaw> flaw = Optional.empty();
@@ -113,7 +116,7 @@ public final class SegmentHeaders implements AutoCloseable {
         if (length - position < BatchHeader.LENGTH) {
             return isWholeOldMessage() ? Optional.empty() : stop(Flaw.TORN);
         }
-        ByteBuffer bytes = file.read(position, BatchHeader.LENGTH);
+        ByteBuffer bytes = header();
         long first = BatchHeader.baseOffset(bytes, 0);
         long size = BatchHeader.PREFIX + (long) BatchHeader.batchLength(bytes, 0);
         if (size == BatchHeader.PREFIX && first == 0) {
@@ -139,6 +142,17 @@ public final class SegmentHeaders implements AutoCloseable {
         return Optional.of(new Header(first, end, BatchHeader.epoch(bytes, 0), count, (attributes & BatchHeader.CONTROL) != 0,
             (attributes & TRANSACTIONAL) == 0 ? -1 : bytes.getLong(PRODUCER_AT),
             Math.min(last, BatchHeader.baseTimestamp(bytes, 0)), last));
+    }
+
+    /** The system reads whole pages anyway, and one page has the headers of many small batches. */
+    private ByteBuffer header() throws IOException {
+        long end = position + BatchHeader.LENGTH;
+        if (position < pageAt || end > pageAt + page.capacity()) {
+            long pageEnd = Math.min(length, (end + PAGE - 1) / PAGE * PAGE);
+            page = file.read(position, (int) (pageEnd - position));
+            pageAt = position;
+        }
+        return page.slice((int) (position - pageAt), BatchHeader.LENGTH);
     }
 
     private Optional<Header> stop(Flaw type) {
