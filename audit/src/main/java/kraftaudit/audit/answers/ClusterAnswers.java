@@ -66,7 +66,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList());
         Readiness kip1262 = Readiness.of(report.analysis(), whole.profile()).beside(found);
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history));
-        Undecided undecided = records.with(undecidedRules, report.findings().stream().anyMatch(Unread::isLogEnd));
+        Undecided undecided = records.with(undecidedRules,
+            report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
         boolean unchanged = last.change().isEmpty() && !voters.ids().isEmpty() && BeyondCopies.of(history, recovery).isEmpty();
         List<Answer> brief = new ArrayList<>(List.of(
             unchanged ? new CommittedVoters(voters.ids(), voters.reason() + "; no change") : voters, kip1262.brief(history)));

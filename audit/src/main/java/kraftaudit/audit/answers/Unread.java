@@ -4,12 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.SharedWords;
+import kraftaudit.replay.CaptureHistory;
 
 /** Names the files that could not be read. Every report begins with them, since its answers had to do without them. */
 public final class Unread {
@@ -45,8 +47,10 @@ public final class Unread {
     }
 
     /** Whether a finding says that a log lacks its last records. */
-    static boolean isLogEnd(Finding finding) {
-        return finding.ruleId().equals("F14") && finding.subject().equals(LOG_END);
+    static boolean isLogEnd(Finding finding, CaptureHistory history) {
+        OptionalLong from = finding.where().offset();
+        return finding.ruleId().equals("F14") && from.isPresent() && history.copy(finding.where().copy())
+            .filter(copy -> from.getAsLong() >= copy.held().endOffset()).isPresent();
     }
 
     /** Whether a finding is about a file that the answers need. */

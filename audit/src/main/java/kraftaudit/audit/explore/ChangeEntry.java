@@ -22,15 +22,4 @@ public record ChangeEntry(Origin at, Status status, String copy, boolean aside, 
     public Locator locator() {
         return Locator.offset(copy, at.offset());
     }
-
-    /** Two entries for one record say the same, so their parts need not be made to compare them. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof ChangeEntry that && at.equals(that.at) && words.equals(that.words);
-    }
-
-    @Override
-    public int hashCode() {
-        return at.hashCode();
-    }
 }

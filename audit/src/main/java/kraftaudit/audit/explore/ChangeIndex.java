@@ -238,5 +238,24 @@ public final class ChangeIndex {
             int index = chosen.applyAsInt(position - decision.others().size());
             return new ChangeEntry.Part(decision.at().offset() + decision.offsets()[index], sentence(decision, index));
         }
+
+        /** A table compares its rows to find one, so the parts of one index are compared without being put into words. */
+        @Override
+        public boolean equals(Object other) {
+            if (other instanceof Parts that && index() == that.index()) {
+                return decision == that.decision && count == that.count
+                    && IntStream.range(0, count).allMatch(i -> chosen.applyAsInt(i) == that.chosen.applyAsInt(i));
+            }
+            return super.equals(other);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+
+        private ChangeIndex index() {
+            return ChangeIndex.this;
+        }
     }
 }

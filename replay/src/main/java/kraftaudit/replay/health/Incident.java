@@ -151,15 +151,4 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
         }
         return counts;
     }
-
-    /** Hashes only where it begins; it can have many episodes. */
-    @Override
-    public int hashCode() {
-        return Long.hashCode(from().offset());
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return this == other || other instanceof Incident that && type == that.type && episodes.equals(that.episodes);
-    }
 }
