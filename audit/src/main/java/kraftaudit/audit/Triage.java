@@ -1,6 +1,8 @@
 package kraftaudit.audit;
 
 import java.util.List;
+import kraftaudit.replay.crash.Step;
+import java.util.Map;
 import java.util.Optional;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.analysis.Urgency;
@@ -14,10 +16,11 @@ import kraftaudit.audit.analysis.Urgency;
  * @param notes     findings that are not part of any diagnosis
  * @param script    the shell script that the steps refer to; empty if none does
  * @param files     what that script needs beside it
+ * @param effects   what the plan does to each cluster, by cluster id
  */
 @SuppressWarnings("exports")
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
-                     Optional<String> script, List<Attachment> files) {
+                     Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects) {
     /** Nothing was examined. */
     public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
@@ -27,6 +30,13 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         examined = List.copyOf(examined);
         notes = List.copyOf(notes);
         files = List.copyOf(files);
+        effects = Map.copyOf(effects);
+    }
+
+    /** Without the effects of the plan. */
+    public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
+        Optional<String> script, List<Attachment> files) {
+        this(diagnoses, plan, examined, notes, script, files, Map.of());
     }
 
     /** With a script that needs no other file. */

@@ -71,6 +71,8 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         /** Start nodes only after the others. */
         START_LAST(Precondition.MAY_START),
         RESTART(Precondition.MAY_START),
+        /** Let a node that is held for its faulty metadata log fetch a new one. A recovery takes the place of this. */
+        REFETCH_METADATA(Precondition.NONE),
         /** Change the cluster with Kafka's tools. */
         ADMINISTER(Precondition.QUORUM_LEADER),
         /** Give running nodes a setting that depends on the earlier steps. */

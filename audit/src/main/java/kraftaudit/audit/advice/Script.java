@@ -40,6 +40,11 @@ public final class Script {
         return resource(PODS);
     }
 
+    /** How a plan calls a step of its script. */
+    public static String ofRepair(String step) {
+        return "sh " + FOLDER + "/" + NAME + " " + step;
+    }
+
     /** How the plan of a recovery calls a step of its script. */
     public static String ofRecovery(String step) {
         return "sh \"$RECOVERED/" + NAME + "\" " + step;

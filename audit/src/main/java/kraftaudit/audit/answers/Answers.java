@@ -90,7 +90,8 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             step.nodes(), step.text(), step.commands().stream().map(command -> NextCommand.filled(command, copies)).toList()))
             .toList();
         return new Answers(headline, worst, clusters, shared, told,
-            new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files()));
+            new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
+                triage.effects()));
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import kraftaudit.replay.crash.Step;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
@@ -28,7 +30,7 @@ final class PlanFolder {
         try (OutputFolder writing = OutputFolder.openNew(folder, inputs)) {
             writing.write("PLAN.md", TriageText.markdown(answers, paths));
             writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), false));
-            writing.write("offsets.csv", offsets(report));
+            writing.write("offsets.csv", offsets(report, answers.triage()));
             if (answers.triage().script().isPresent()) {
                 writing.write(Script.NAME, answers.triage().script().get());
             }
@@ -44,10 +46,11 @@ final class PlanFolder {
         }
     }
 
-    private static String offsets(AuditReport report) {
+    private static String offsets(AuditReport report, Triage triage) {
         Cells cells = new Cells(false, List.of("cluster_id", "partition", "fate", "broker", "first_offset", "last_offset"));
         for (ClusterReport cluster : report.clusters()) {
-            for (OffsetTable.Row row : OffsetTable.of(cluster.analysis())) {
+            List<Step> steps = triage.effects().getOrDefault(cluster.clusterId(), List.of());
+            for (OffsetTable.Row row : OffsetTable.of(cluster.analysis(), steps)) {
                 cells.text(cluster.clusterId()).text(row.partition()).text(row.fate().name())
                     .text(row.broker() < 0 ? "" : Integer.toString(row.broker())).number(row.from())
                     .text(row.to() == Long.MAX_VALUE ? "" : Long.toString(row.to() - 1)).end();

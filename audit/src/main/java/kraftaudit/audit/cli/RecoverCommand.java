@@ -160,7 +160,7 @@ final class RecoverCommand extends CaptureCommand {
         }
         page.line(0, 0, folder.isPresent()
             ? "Written to " + folder.get() + ". Now follow " + folder.get().resolve("PLAN.md") + ", step by step."
-            : "Nothing was written. If you accept this, run the same command with --accept-loss.");
+            : "Nothing was written. If you accept this loss, add --accept-loss to the command that you just ran.");
         return page.toString();
     }
 }

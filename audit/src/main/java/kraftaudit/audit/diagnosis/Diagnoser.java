@@ -1,9 +1,11 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import kraftaudit.replay.crash.Step;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,7 @@ public final class Diagnoser {
     private final List<PlanStep> steps = new ArrayList<>();
     private final Map<String, List<Task>> tasks = new LinkedHashMap<>();
     private final Set<Attachment> files = new LinkedHashSet<>();
+    private final Map<String, List<Step>> effects = new HashMap<>();
 
     private Diagnoser(AuditReport report) {
         this.report = report;
@@ -58,7 +61,7 @@ public final class Diagnoser {
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
-            List.copyOf(files));
+            List.copyOf(files), effects);
     }
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
@@ -69,6 +72,7 @@ public final class Diagnoser {
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
             several ? "Cluster " + name + ": " : "", steps.size() + 1, analysis.upgrade(), Pods.of(analysis));
         files.addAll(plan.files());
+        effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());
     }

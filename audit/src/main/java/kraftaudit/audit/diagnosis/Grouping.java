@@ -149,8 +149,8 @@ final class Grouping {
         }
         boolean unfounded = usual.holdsBack() && !scene.isOfCurrentCopy();
         Action.Type type = unfounded ? Action.Type.CHECK : usual;
-        String text = advice + (type == Action.Type.HOLD ? Scene.LIFT_HOLD : "");
-        return List.of(assessment.needs(Action.of(type, scene.node(), text)));
+        Assessment advised = assessment.needs(Action.of(type, scene.node(), advice));
+        return List.of(type == Action.Type.HOLD ? advised.needs(Scene.REFETCH.on(scene.node())) : advised);
     }
 
     private static boolean isCrashedObserver(Optional<ClusterReport> cluster, List<Integer> ids) {

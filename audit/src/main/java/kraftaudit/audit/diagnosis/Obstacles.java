@@ -43,7 +43,8 @@ public record Obstacles(List<Diagnosis> diagnoses, List<Action> actions) {
         if (action.type().holdsBack()) {
             return aboutNextStart;
         }
-        return action.type().precondition() != Action.Precondition.MAY_START && action.type() != Type.RECOVER_QUORUM
+        boolean replaced = action.type() == Type.RECOVER_QUORUM || action.type() == Type.REFETCH_METADATA;
+        return action.type().precondition() != Action.Precondition.MAY_START && !replaced
             && (aboutNextStart || action.type() != Type.FOLLOW_UP);
     }
 }

@@ -66,10 +66,10 @@ final class Planner {
     }
 
     private List<Action> plan() {
-        Map<List<Object>, Action> merged = new LinkedHashMap<>();
-        Stream.concat(actions.stream(), Stream.of(Action.start(impliedStarts()))).flatMap(action -> possible(action).stream())
-            .forEach(action -> merged.merge(mergeKey(action), action, Planner::merge));
-        List<Action> plan = new ArrayList<>(merged.values());
+        Map<Action, List<Action>> alike = Stream.concat(actions.stream(), Stream.of(Action.start(impliedStarts())))
+            .flatMap(action -> possible(action).stream())
+            .collect(Collectors.groupingBy(Planner::instruction, LinkedHashMap::new, Collectors.toList()));
+        List<Action> plan = new ArrayList<>(alike.values().stream().map(Planner::merge).toList());
         Optional<Action> verification = verification(plan);
         plan.removeIf(action -> action.type() == Type.VERIFY);
         verification.ifPresent(plan::add);
@@ -105,7 +105,7 @@ final class Planner {
 
     /**
      * Verifies every change, and whatever else an action of this type asks for. Such a check no longer fits a node whose files
-     * are repaired. A recovery needs none, because its script starts each node itself, and checks it first.
+     * are repaired.
      */
     private Optional<Action> verification(List<Action> plan) {
         List<Integer> repaired = nodesOf(Type.REPAIR_FILES).toList();
@@ -114,7 +114,7 @@ final class Planner {
                 .isPresent())).toList();
         List<Integer> changed = changes.stream().map(task -> task.done().orElseThrow().node()).distinct().toList();
         boolean starts = plan.stream().anyMatch(action -> action.type() == Type.START);
-        if (!starts || has(Type.PLACE_RECOVERED_LOG) || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
+        if (!starts || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
             return Optional.empty();
         }
         return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node. Then "
@@ -122,17 +122,21 @@ final class Planner {
             List.of(), changes.stream().map(Task::verification).toList()));
     }
 
-    /** The planner itself words the steps that keep nodes down and start them, so there is only one of each. */
-    private static List<Object> mergeKey(Action action) {
+    /**
+     * An action without what differs from node to node. The planner itself words the steps that keep nodes down and start them,
+     * so there is only one of each.
+     */
+    private static Action instruction(Action action) {
         boolean single = action.type() == Type.KEEP_DOWN || action.type() == Type.START || action.type() == Type.START_LAST;
         List<String> settings = action.type().hasSettings() ? action.commands() : List.of();
-        return List.of(action.type(), single ? "" : action.text(), settings);
+        return new Action(action.type(), List.of(), single ? "" : action.text(), settings, List.of());
     }
 
-    private static Action merge(Action first, Action second) {
-        Action both = first.and(second);
-        String text = first.text().contains(second.text()) ? first.text() : (first.text() + " " + second.text()).strip();
-        return new Action(both.type(), both.nodes(), text, both.commands(), both.tasks());
+    private static Action merge(List<Action> alike) {
+        Action all = alike.stream().reduce(Action::and).orElseThrow();
+        String text = alike.stream().map(Action::text).filter(words -> !words.isEmpty()).distinct()
+            .collect(Collectors.joining(" "));
+        return new Action(all.type(), all.nodes(), text, all.commands(), all.tasks());
     }
 
     /** Nodes that were kept down start again, and with them the voters that they need and what a shutdown left down. */

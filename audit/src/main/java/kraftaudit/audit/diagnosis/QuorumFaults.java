@@ -29,6 +29,10 @@ final class QuorumFaults {
             this(Urgency.AT_RISK, what, why, List.of(steps));
         }
 
+        Fault(String what, String why, List<Action> steps) {
+            this(Urgency.AT_RISK, what, why, steps);
+        }
+
         Fault as(Urgency other) {
             return new Fault(other, what, why, steps);
         }
@@ -66,8 +70,7 @@ final class QuorumFaults {
             case "E01" -> new Fault("The leader epochs in the metadata log of " + scene.nodeName() + " are out of order.",
                 "A batch header is damaged, segments of two nodes are in one folder, or an older copy was restored and "
                     + "continued.",
-                scene.holdUntilRefilled("Do not start the node, because it would vote with this log."),
-                scene.compare(Type.CHECK));
+                scene.holdUntilRefetched("Do not start the node, because it would vote with this log."));
             case "E02" -> new Fault("The quorum may have split: " + scene.concernedName()
                 + " were both leader of the same epoch.",
                 "A voter has voted twice. Its quorum-state was lost, it was formatted again, or two nodes have the same id.",
@@ -149,7 +152,7 @@ final class QuorumFaults {
                     + "every majority.", scene.onConcerned(Type.FOLLOW_UP,
                     "Install the release of Kafka that the other voters run."));
             case "V15" -> new Fault("The list of voters " + scene.place() + " has a negative node id.", NOT_KAFKA,
-                scene.holdUntilRefilled("Do not start the node from these files."), scene.compare(Type.CHECK));
+                scene.holdUntilRefetched("Do not start the node from these files."));
             case "V20" -> new Fault("A feature level that is in force is not supported by " + scene.concernedName() + ".",
                 "The node was downgraded to an older release of Kafka, or it is gone and was never unregistered.",
                 scene.onConcerned(Type.FOLLOW_UP, "Install the release of Kafka that the other nodes run. If the node is gone "
@@ -179,11 +182,10 @@ final class QuorumFaults {
                     + "keep its manifest.json with the case. Otherwise find out who replaced the metadata log."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
-                + "truncated its log.", scene.holdUntilRefilled("Do not start the node from this checkpoint."),
-                scene.compare(Type.CHECK));
+                + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
             case "C04" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about a feature level.",
                 "The checkpoint is from another cluster or branch, or the node skipped records (KAFKA-14203).",
-                scene.holdUntilRefilled("Do not start the node from this checkpoint."), scene.compare(Type.CHECK));
+                scene.holdUntilRefetched("Do not start the node from this checkpoint."));
             case "C05" -> new Fault("The name of a checkpoint of " + scene.nodeName() + " has another epoch than the log.",
                 "The file was renamed, or it is from another branch of the log.", scene.compare(Type.FOLLOW_UP));
             case "C12" -> new Fault("The controllers were formatted with different lists of voters.",

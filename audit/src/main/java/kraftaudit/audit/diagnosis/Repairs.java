@@ -10,6 +10,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
@@ -30,22 +31,34 @@ public record Repairs(List<Action> actions, Repair repair) {
         List<Step> steps = Planner.ordered(nodes, wanted).stream().flatMap(action -> action.effects().stream()).toList();
         boolean startsAny = analysis.recovery().isPresent()
             || steps.stream().anyMatch(step -> step instanceof Step.Start && model.cluster().down().contains(step.node()));
-        Repair repair = startsAny ? RepairPlanner.plan(model.cluster(), steps, Plan.heldBack(nodes, wanted)) : Repair.NONE;
+        Repair repair = startsAny ? RepairPlanner.plan(model.cluster(), steps, Plan.heldBack(nodes, wanted))
+            : withoutStart(nodes, model.cluster(), wanted);
         List<Action> actions = new ArrayList<>(wanted);
         if (onlyStartIsLeft && repair.equals(Repair.NONE)) {
             actions.add(Action.of(Type.START, nodes.all(), "A plain start is safe for every message that is on a disk. The last "
                 + "seconds before the crash can be gone without a sign."));
-        } else if (!startsAny && model.cluster().hasUnfitMajority()
-            && wanted.stream().noneMatch(action -> action.type() == Type.RECOVER_QUORUM)) {
-            actions.add(RepairActions.recovery(analysis, model.cluster().voters(),
-                "Unless you find a sound metadata log for a majority of the voters, recover the quorum."));
         }
         // An empty disk must not be formatted yet, and a script would be out of date when the hold is lifted.
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());
         actions.removeIf(action -> action.type().compareTo(Type.CHECK) > 0 && !action.nodes().isEmpty()
             && held.containsAll(action.nodes()) && (!action.tasks().isEmpty() || hasOnlyEmptyDisks(analysis, action.nodes())));
         actions.addAll(RepairActions.of(analysis, model, repair, nodes::name));
+        if (recovers(actions)) {
+            actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
+        }
         return new Repairs(actions, repair);
+    }
+
+    private static boolean recovers(List<Action> actions) {
+        return actions.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM);
+    }
+
+    /** If the voters with sound logs are no majority, waiting for their leader would never end. */
+    private static Repair withoutStart(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted) {
+        List<Integer> faulty = wanted.stream().filter(action -> action.type() == Type.REFETCH_METADATA)
+            .flatMap(action -> action.nodes().stream()).filter(nodes.quorum().voters()::contains).toList();
+        boolean tooFewAreSound = cluster.hasUnfitMajority() || !faulty.isEmpty() && !nodes.quorum().worksWithout(faulty);
+        return tooFewAreSound && !recovers(wanted) ? RepairPlanner.withoutMajority(cluster, faulty) : Repair.NONE;
     }
 
     private static List<Action> with(List<Action> actions, Action last) {

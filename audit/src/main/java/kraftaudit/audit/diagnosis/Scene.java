@@ -19,9 +19,8 @@ import kraftaudit.replay.copy.CopyHistory;
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
 record Scene(Finding finding, Optional<ClusterReport> cluster) {
     /** What lifts the hold on a node whose own metadata log is at fault. */
-    static final String LIFT_HOLD = " To bring the node back, wait until the other voters have a leader, move its "
-        + "__cluster_metadata-0 out of the log directory, and repeat the audit. If they are no majority, use `kraft-audit "
-        + "recover`.";
+    static final Action REFETCH = Action.of(Type.REFETCH_METADATA, "Once the other voters have a leader, move "
+        + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");
 
     private Optional<CopyHistory> copy() {
         return cluster.flatMap(report -> report.cluster().copy(finding.where().copy()));
@@ -92,8 +91,10 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
         return Action.of(isOfCurrentCopy() ? Type.HOLD : Type.CHECK, concerned(), words);
     }
 
-    Action holdUntilRefilled(String words) {
-        return hold(isOfCurrentCopy() ? words + LIFT_HOLD : words);
+    /** Holds a node until it can fetch a new metadata log, and compares the copies meanwhile. */
+    List<Action> holdUntilRefetched(String words) {
+        return isOfCurrentCopy() ? List.of(hold(words), compare(Type.CHECK), REFETCH.on(concerned()))
+            : List.of(hold(words), compare(Type.CHECK));
     }
 
     Action holdAll() {

@@ -44,7 +44,8 @@ final class StepWords {
         pods.ifPresent(known -> commands.addAll(onKubernetes(known, action)));
         if (action.type() == Type.VERIFY) {
             commands.add(scriptCall(action, number) + " >> " + VERIFIED);
-            commands.add("sh " + Script.FOLDER + "/" + Script.NAME + " " + Script.verdictOf(number) + " < " + VERIFIED);
+            String verdict = Script.verdictOf(number);
+            commands.add((recovering ? Script.ofRecovery(verdict) : Script.ofRepair(verdict)) + " < " + VERIFIED);
         } else if (!action.tasks().isEmpty()) {
             commands.add(scriptCall(action, number));
         }
@@ -85,7 +86,7 @@ final class StepWords {
         }
         boolean movesAside = action.type() == Type.SAVE || action.type() == Type.REPAIR_FILES
             || action.type() == Type.REPAIR_METADATA || action.type() == Type.VERIFY;
-        return (movesAside ? "OLD=/path/outside/log-dirs " : "") + "sh " + Script.FOLDER + "/" + Script.NAME + " " + number;
+        return (movesAside ? "OLD=/path/outside/log-dirs " : "") + Script.ofRepair(Integer.toString(number));
     }
 
     private String text(Action action) {
@@ -101,7 +102,7 @@ final class StepWords {
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();
             case SAVE, REPAIR_FILES, BLOCK_CONTROLLERS, REPAIR_METADATA -> on(who + whileStopped(action), action);
             case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, RESTART, ADMINISTER,
-                RESTART_WITH_SETTING, FOLLOW_UP, VERIFY -> on(who, action);
+                RESTART_WITH_SETTING, FOLLOW_UP, VERIFY, REFETCH_METADATA -> on(who, action);
         };
     }
 

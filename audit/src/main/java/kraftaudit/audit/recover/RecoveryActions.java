@@ -57,6 +57,7 @@ final class RecoveryActions {
         prepare();
         stop(obstacles.stream().filter(action -> action.type() == Type.KEEP_DOWN).flatMap(action -> action.nodes().stream()));
         recovery.voters().forEach(this::setUpVoter);
+        actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), voters.stream().map(tasks::isPlaced).toList()));
         List<Integer> starting = voters.stream().filter(id -> !held.contains(id)).toList();
         actions.add(Action.start(starting).with(tasks.startVoters(starting)));
         if (!starting.isEmpty()) {
@@ -81,8 +82,9 @@ final class RecoveryActions {
                 + "the partition folders, this plan cannot keep a replica that is behind from leading, and the other replicas "
                 + "would then discard their newest messages."));
         }
-        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Set the variables, and copy the folder that `--output` wrote to "
-            + "RECOVERED. Its script deletes nothing, and `--dry-run` before the number of a step shows what it would do."));
+        actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the folder that `--output` wrote to the node, and "
+            + "set the variables KAFKA, CONFIG, OLD and RECOVERED, which is that folder. Its script deletes nothing, and "
+            + "`--dry-run` before the number of a step shows what it would do."));
     }
 
     /** @param keptDown the brokers whose folders have to be saved or repaired */

@@ -55,6 +55,13 @@ final class RecoveryTasks {
         return on(List.of(voter.voter().id()), lines);
     }
 
+    /** It only looks, so it ignores the dry run that a verification asks for. */
+    Task isPlaced(int voter) {
+        Task.Done done = new Task.Done(voter, "node" + voter + "-recovered-" + plan.addition().epoch());
+        return on(List.of(voter), List.of("DRY_RUN=", "must_be_own_directory", "must_know_new_quorum",
+            Task.call("echo", "verified " + done.name()))).named(done);
+    }
+
     Task startVoters(List<Integer> voters) {
         return on(voters, start(List.of("must_know_new_quorum")));
     }

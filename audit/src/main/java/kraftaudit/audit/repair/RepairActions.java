@@ -11,6 +11,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
@@ -122,9 +123,9 @@ public final class RepairActions {
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as it has one, a replica "
                 + "that lacks messages can be elected.");
             case NO_MAJORITY -> {
-                keepStopped(hold, "you have repeated the audit with a sound metadata log of " + who + ". The repair needs a "
+                keepStopped(hold, "you have repeated the audit with a sound metadata log of " + who + ". A quorum needs a "
                     + "majority of the voters.");
-                recover("If those logs are damaged or gone, recover the quorum. That includes the repair.");
+                recover("If a majority of the voters has no sound metadata log, recover the quorum. That includes the repair.");
             }
             case METADATA_BEHIND -> {
                 keepStopped(hold, "the quorum is recovered: " + who + Names.verb(hold.nodes().size(), "has", "have")
@@ -151,7 +152,7 @@ public final class RepairActions {
     }
 
     private void recover(String text) {
-        actions.add(recovery(analysis, cluster.voters(), text));
+        actions.add(recovery(analysis, Nodes.of(analysis).quorum().voters(), text));
     }
 
     /** Every voter that still has a disk gets the recovered log, so that no node has to change its role. */

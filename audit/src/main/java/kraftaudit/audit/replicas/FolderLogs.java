@@ -31,6 +31,23 @@ final class FolderLogs {
      * @param mayHaveCrashed whether only verified batches count, unless the directory was shut down cleanly
      */
     Optional<ReplicaLog> of(Replica replica, boolean mayHaveCrashed) {
+        return asLoaded(replica, mayHaveCrashed).map(this::withLostHead);
+    }
+
+    /**
+     * Compaction keeps the base offset of the first segment. So a log that begins later than another one has lost its head, and
+     * as the leader it would make the others delete theirs.
+     */
+    private ReplicaLog withLostHead(ReplicaLog log) {
+        long start = outlook.replicas().stream().filter(other -> other.isServed() && other.log().hasRecords())
+            .mapToLong(other -> other.log().start()).min().orElse(log.start());
+        if (start >= log.start() || outlook.partition().filter(replicas::isOnlyCompacted).isEmpty()) {
+            return log;
+        }
+        return new ReplicaLog(log.folder(), start, log.end(), log.lastEpoch(), log.records(), log.highWatermark(), log.synced());
+    }
+
+    private Optional<ReplicaLog> asLoaded(Replica replica, boolean mayHaveCrashed) {
         PartitionFolder folder = replica.folder().orElseThrow();
         Disk disk = replica.disk().orElseThrow();
         long highWatermark = highWatermark(replica);

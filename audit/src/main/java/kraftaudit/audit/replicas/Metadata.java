@@ -74,6 +74,11 @@ final class Metadata {
             && retention.orElse("0").matches("[0-9]{1,12}");
     }
 
+    /** Whether neither retention nor a request to delete records can move the start of its logs. */
+    boolean isOnlyCompacted(Entity partition, NodeCopy node) {
+        return !setting(partition, "cleanup.policy", "log.cleanup.policy", node).orElse("delete").contains("delete");
+    }
+
     boolean isCompacted(Entity partition, NodeCopy node) {
         return setting(partition, "cleanup.policy", "log.cleanup.policy", node).orElse("delete").contains("compact");
     }

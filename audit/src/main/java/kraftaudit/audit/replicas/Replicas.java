@@ -205,6 +205,10 @@ public final class Replicas {
         return nodes.stream().anyMatch(node -> metadata.isCompacted(partition, node.node()));
     }
 
+    boolean isOnlyCompacted(Entity partition) {
+        return nodes.stream().allMatch(node -> metadata.isOnlyCompacted(partition, node.node()));
+    }
+
     private synchronized ElectionForecast forecast() {
         if (forecast == null) {
             OptionalInt newestLevel = cluster.main().stream()

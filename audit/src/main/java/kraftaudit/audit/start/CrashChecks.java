@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,7 +86,7 @@ final class CrashChecks {
             String what = (down ? "" : "if it is down, ") + "it can become the leader of "
                 + Names.some(partitions(losses).stream())
                 + " without all messages, and the other replicas would then discard them";
-            Assessment part = found.isEmpty() ? diagnosis(List.copyOf(byLeader.keySet())) : detail(broker);
+            Assessment part = found.isEmpty() ? diagnosis() : detail(broker);
             found.add(Problem.of(RULE, certain ? Effect.LOSES : Effect.ENDANGERS, analysis.replicas().node(broker).orElseThrow(),
                 what, FOLLOW_THE_PLAN)
                 .assessed(any -> part));
@@ -111,13 +112,18 @@ final class CrashChecks {
 
     private Assessment doNotStart(List<Loss> losses, String danger) {
         List<Integer> down = down(losses);
-        boolean sure = down.stream().allMatch(id -> nodes.liveness(id).isKnownDown());
+        List<Integer> known = down.stream().filter(id -> nodes.liveness(id).isKnownDown()).toList();
+        List<Integer> unsure = down.stream().filter(id -> !known.contains(id)).toList();
+        boolean onlyUncopied = unsure.stream().allMatch(id -> analysis.replicas().node(id).isEmpty());
         boolean waiting = down.stream().anyMatch(id -> nodes.liveness(id) == Liveness.WAITING);
         String order = "Do not start " + nodes.name(down) + " yet.";
         String condition = "";
         if (waiting) {
             order = "Do not let the quorum form yet.";
-        } else if (!sure) {
+        } else if (!unsure.isEmpty() && !known.isEmpty() && onlyUncopied) {
+            order = "Do not start " + nodes.name(known) + " yet, nor " + nodes.name(unsure)
+                + (unsure.size() == 1 ? " if it is down." : " if they are down.");
+        } else if (!unsure.isEmpty()) {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet.";
             condition = "If all are running, these are copies of live nodes and this plan is not needed. If only some were down "
@@ -128,18 +134,20 @@ final class CrashChecks {
             .needs(Action.of(Type.KEEP_DOWN, down, condition));
     }
 
-    private Assessment diagnosis(List<Integer> leaders) {
+    private Assessment diagnosis() {
         List<Loss> losses = Stream.concat(stakes.avoidable().stream(), stakes.unavoidable().stream()).toList();
         List<String> places = stakes.avoidable().stream().flatMap(loss -> served(loss, loss.leader()).stream())
             .map(Replica::place).distinct().toList();
         Assessment diagnosis = doNotStart(losses, "A start can destroy acknowledged messages in "
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
-            .because("Kafka can elect " + Names.nodes("broker", leaders) + " although messages are missing there, and the "
-                + "replicas that still have those messages would truncate. For example, " + example() + ".");
-        List<Loss> saved = stakes.unavoidable().stream().filter(loss -> loss.kind() != Loss.Kind.GAP).toList();
+            .because("Kafka can elect a leader that lacks messages, and the other replicas would then discard those messages "
+                + "too. For example, " + example() + ".");
+        Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
+        List<Loss> saved = stakes.unavoidable().stream()
+            .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
         return saved.isEmpty() ? diagnosis : diagnosis.because("No complete replica has "
             + OffsetWords.some(OffsetWords.byPartition(saved))
-            + ". The repair saves those messages to files.").because(OffsetWords.meaning(partitions(saved)));
+            + ". Those messages can only be saved to files.").because(OffsetWords.meaning(partitions(saved)));
     }
 
     /** The brokers that died while the metadata shows them running. */

@@ -65,9 +65,9 @@ final class Discards {
                 .map(one -> one.partition() + " at offset " + one.log().end()))
                 + ", where the log has a hole, and discard the batches behind it";
             case GAP, BEHIND_GAP -> (folders.size() == 1 ? "its log of " : "its logs of ") + names
-                + Names.verb(folders.size(), "has a gap", "have gaps") + " between two segments, which Kafka does not notice";
-            case UNUSED_FOLDER -> "it does not use " + Names.some(folders.stream().map(Replica::place))
-                + " and may delete what is there, although no replica has all these messages";
+                + Names.verb(folders.size(), "has a gap", "have gaps") + ", which Kafka does not notice";
+            case UNUSED_FOLDER -> "it may delete " + Names.some(folders.stream().map(Replica::place)) + ", which"
+                + Names.verb(folders.size(), "holds", "hold") + " messages that no replica has";
             case END_UNKNOWN -> "it missed an unclean election of " + names
                 + ", and these files do not show what it would discard";
         };

@@ -67,13 +67,13 @@ final class MissingMessages {
             return List.of();
         }
         MissingMessages missing = analysis.derived(MissingMessages.class, MissingMessages::examined);
-        return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages of %s are on no copied disk"),
+        return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages%s are on no copied disk"),
             missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
-                "committed messages of %s are missing, unless the broker was copied while it ran"),
+                "committed messages%s are missing, unless the broker was copied while it ran"),
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,
-                "messages that may have been acknowledged are missing from the middle of %s on every replica"),
+                "every replica%s has a gap where acknowledged messages may have been"),
             missing.problem(missing.skipped, Urgency.UNCERTAIN,
-                "consumers may have skipped messages of %s, which a replica in sync lacks in the middle of its log"),
+                "consumers may have skipped messages%s, because a replica in sync has a gap"),
             missing.transactions()).flatMap(Optional::stream).toList();
     }
 
@@ -142,16 +142,16 @@ final class MissingMessages {
             .filter(liveness -> liveness.mayBeDown() && !liveness.isKnownDown()).count() > 1;
     }
 
-    /** @param clause with {@code %s} for the partitions */
+    /** @param clause with {@code %s} where the partitions can be named */
     private Optional<Problem> problem(Map<String, Offsets> losses, Urgency urgency, String clause) {
         if (losses.isEmpty()) {
             return Optional.empty();
         }
         List<String> names = List.copyOf(losses.keySet());
         List<Replica> folders = names.stream().map(witnesses::get).filter(Objects::nonNull).toList();
-        String what = clause.formatted(Names.some(names.stream()));
+        String what = clause.formatted(" of " + Names.some(names.stream()));
         String offsets = OffsetWords.all(losses);
-        String summary = names.size() <= NAMED ? what + ": " + offsets : what;
+        String summary = names.size() <= NAMED ? clause.formatted("") + ": " + offsets : what;
         Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(summary)).affecting(names)
             .about(folders.stream().map(Replica::broker).distinct().sorted().toList())
             .shownBy(folders.stream().map(Replica::place).toList())

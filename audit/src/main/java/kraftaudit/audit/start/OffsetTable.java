@@ -1,7 +1,13 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import kraftaudit.replay.crash.Step;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.replay.crash.Loss;
 import kraftaudit.replay.crash.Offsets;
@@ -26,15 +32,31 @@ public final class OffsetTable {
     private OffsetTable() {
     }
 
-    public static List<Row> of(Analysis analysis) {
+    private record Folder(String partition, int broker, String place) {
+    }
+
+    /** @param steps of the plan. Where it saves the same records from several folders, only the first one is listed */
+    public static List<Row> of(Analysis analysis, List<Step> steps) {
+        Set<Folder> rescued = steps.stream().flatMap(step -> rescued(step).stream()).collect(Collectors.toSet());
+        Map<String, Offsets> listed = new HashMap<>();
         List<Row> rows = new ArrayList<>();
         for (Loss loss : CrashChecks.unavoidable(analysis)) {
-            if (loss.kind() != Loss.Kind.GAP) {
-                rows.addAll(rows(loss.partition(), Fate.SAVED, loss.broker(), loss.records()));
+            if (loss.kind() != Loss.Kind.GAP && rescued.contains(new Folder(loss.partition(), loss.broker(), loss.folder()))) {
+                Offsets further = loss.records().minus(listed.getOrDefault(loss.partition(), Offsets.NONE));
+                listed.merge(loss.partition(), further, Offsets::plus);
+                rows.addAll(rows(loss.partition(), Fate.SAVED, loss.broker(), further));
             }
         }
         MissingMessages.committed(analysis).forEach((name, offsets) -> rows.addAll(rows(name, Fate.LOST, -1, offsets)));
         return rows;
+    }
+
+    private static Optional<Folder> rescued(Step step) {
+        if (step instanceof Step.Save save) {
+            return Optional.of(new Folder(save.partition(), save.node(), save.folder()));
+        }
+        return step instanceof Step.Cut cut ? Optional.of(new Folder(cut.partition(), cut.node(), cut.folder()))
+            : Optional.empty();
     }
 
     private static List<Row> rows(String partition, Fate fate, int broker, Offsets offsets) {

@@ -36,7 +36,8 @@ class CrashTest {
     @Test
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
-        assertTrue(said.contains("Kafka can elect broker 11") && said.contains("ends at 20 on broker 11, but 30 was"), said);
+        assertTrue(said.contains("Kafka can elect a leader that lacks") && said.contains("ends at 20 on broker 11, but 30 was"),
+            said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Collect the node");
         assertFalse(said.contains("Start broker"), said);
     }

@@ -46,6 +46,6 @@ class PlanCommandTest {
     @Test
     void aGapInALeaderIsReportedAfterwards() {
         String said = Ran.run("audit", "--details", "src/test/crashes/led-with-a-gap.tar.xz").flat();
-        assertTrue(said.contains("Consumers may have skipped messages of orders-1") && said.contains("offsets 41 to 42"), said);
+        assertTrue(said.contains("Consumers may have skipped messages") && said.contains("orders-1 offsets 41 to 42"), said);
     }
 }

@@ -174,6 +174,28 @@ class SecondDefectTest {
         has(Ran.run("recover", "--voters", "1", "--plan", folder.toString()).flat(), "lets only the complete replicas of");
     }
 
+    /** The topic profiles is compacted, so Kafka never deletes the first segment of one of its logs. */
+    @Test
+    void aCompactedLogWithoutItsFirstSegmentDoesNotLeadAndIsFetchedAgain() throws Exception {
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
+        Files.delete(folder.resolve("node3/data/profiles-1/00000000000000000000.log"));
+        Repair repair = repair(folder);
+        assertFalse(repair.batch().elections().get("profiles-1").isr().contains(3), repair::toString);
+        assertTrue(repair.rescues().contains(new Step.Cut(3, "profiles-1", "node3/data/profiles-1", 0)), repair::toString);
+    }
+
+    @Test
+    void theQuorumIsRecoveredIfMostMetadataLogsAreCutShort() throws IOException {
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
+        for (String node : List.of("node2", "node3")) {
+            Path log = folder.resolve(node).resolve(METADATA);
+            Files.write(log, Arrays.copyOf(Files.readAllBytes(log), 20_000));
+        }
+        String said = plan(folder);
+        has(said, "--voters 1,2,3 --plan", "How to bring back the quorum", "Verify the repair");
+        assertFalse(said.contains("Once the other voters have a leader") || said.contains("Start node 1 if"), said);
+    }
+
     @Test
     void aShortReplicaWithASecondDefectDoesNotLead() throws Exception {
         copy("power-loss-before");
@@ -193,7 +215,8 @@ class SecondDefectTest {
         byte[] log = Files.readAllBytes(folder.resolve(node).resolve(METADATA));
         log[position] ^= 1;
         Files.write(folder.resolve(node).resolve(METADATA), log);
-        has(plan(folder, "--stopped"), "To bring the node back", "On nodes " + others + ": Let only the complete replicas",
+        has(plan(folder, "--stopped"), "move __cluster_metadata-0 out of the log directory",
+            "On nodes " + others + ": Let only the complete replicas",
             "Start nodes " + others);
     }
 

@@ -152,7 +152,7 @@ final class Operator {
             case "START", "START_LAST" -> start(nodes);
             case "WAIT" -> Clients.await("the quorum has a leader",
                 () -> clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId() >= 0);
-            case "VERIFY" -> verify(nodes, step.get("commands"));
+            case "VERIFY" -> verify(nodes, step.get("commands"), this::repair);
             case "CHECK" -> {
                 Matcher again = PRODUCT.matcher(step.get("commands").path(0).asText());
                 if (again.matches() && again.group(1).equals("plan")) {
@@ -169,11 +169,15 @@ final class Operator {
         return true;
     }
 
-    private void verify(List<Integer> nodes, JsonNode commands) throws Exception {
+    private interface Shell {
+        void run(int node, String command) throws Exception;
+    }
+
+    private void verify(List<Integer> nodes, JsonNode commands, Shell shell) throws Exception {
         String verdict = commands.get(1).asText();
         assertTrue(machines.run(nodes.get(0), "touch verified.txt; " + verdict + " || :").contains("do not start yet"));
         for (int node : nodes) {
-            repair(node, commands.get(0).asText());
+            shell.run(node, commands.get(0).asText());
         }
         assertTrue(machines.run(nodes.get(0), verdict + " && rm verified.txt").contains("The repair is complete"));
     }
@@ -254,6 +258,11 @@ final class Operator {
         for (PrintedPlan.Step printed : PrintedPlan.read(output.resolve("PLAN.md")).steps()) {
             if (!printed.settings().isEmpty() && !printed.command().isEmpty()) {
                 // The last restart only tells the nodes of each other, and no message depends on it.
+                continue;
+            }
+            JsonNode planned = answer.get("plan").get(printed.number() - 1);
+            if (planned.get("action").asText().equals("VERIFY")) {
+                verify(printed.nodes(), planned.get("commands"), machines::run);
                 continue;
             }
             for (int node : printed.nodes()) {

@@ -47,6 +47,13 @@ public final class RepairPlanner {
         return new RepairPlanner(cluster, earlier, held).plan();
     }
 
+    /** @param faulty voters whose metadata logs cannot be used, besides those that the cluster knows to be unfit */
+    public static Repair withoutMajority(ClusterAtEnd cluster, List<Integer> faulty) {
+        Stream<Integer> unfit = cluster.voters().stream()
+            .filter(id -> cluster.nodes().get(id).metadataLog() == MetadataLog.UNFIT);
+        return Repair.of(new Repair.Hold(Obstacle.NO_MAJORITY, Stream.concat(faulty.stream(), unfit).toList(), cluster.down()));
+    }
+
     private Repair plan() {
         List<Integer> withLaterEpochs = progress.partitions().stream().flatMap(this::withLaterEpoch).toList();
         // While the quorum runs, the copy of a broker can simply be newer than that of the metadata.
