@@ -59,12 +59,12 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         CHANGE_SETTING(Precondition.NONE),
         /** Add the records that let only complete replicas lead. The controllers can start again afterwards. */
         REPAIR_METADATA(Precondition.NONE),
+        /** Give the new voters the log that {@code recover} wrote. */
+        PLACE_RECOVERED_LOG(Precondition.NONE),
         /** The planner adds this if the repair has to be on several disks before a start. Actions can give it more checks. */
         VERIFY(Precondition.NONE),
         /** Turn to {@code recover}, whose plan takes over from there. */
         RECOVER_QUORUM(Precondition.NONE),
-        /** Give the new voters the log that {@code recover} wrote. */
-        PLACE_RECOVERED_LOG(Precondition.NONE),
         START(Precondition.MAY_START),
         /** Wait for something that the nodes that were started have to do first. */
         WAIT(Precondition.QUORUM_LEADER),

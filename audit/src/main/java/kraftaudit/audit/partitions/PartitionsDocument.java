@@ -71,7 +71,7 @@ public record PartitionsDocument(int schemaVersion, List<DiagnosisEntry> diagnos
             .map(copy -> copy.id().name()).orElse(node.id() < 0 ? null : "node" + node.id())));
         List<ReplicaEntry> rows = new ArrayList<>();
         for (Outlook outlook : chosen.partitions()) {
-            Replica best = outlook.best().orElse(null);
+            Replica best = BestFolders.of(analysis).in(outlook).orElse(null);
             outlook.replicas().forEach(one -> rows.add(entry(one, Optional.ofNullable(copies.get(one.broker())), one == best)));
         }
         return new ClusterPartitions(String.join(";", analysis.cluster().clusterIds()), start.nodes().stream()

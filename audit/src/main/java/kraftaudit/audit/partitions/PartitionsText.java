@@ -133,7 +133,7 @@ public final class PartitionsText {
     }
 
     private void partition(Outlook outlook) {
-        Optional<Replica> best = outlook.best();
+        Optional<Replica> best = BestFolders.of(analysis).in(outlook);
         boolean all = outlook.replicas().stream().noneMatch(one -> one.why() == Why.NOT_COPIED);
         page.blank().line(0, 2, outlook.name() + ": " + outlook.partition().map(Entity::partitionState).map(state ->
             (outlook.isOffline() ? "OFFLINE" : "leader " + (state.leader() < 0 ? "unknown" : state.leader()))

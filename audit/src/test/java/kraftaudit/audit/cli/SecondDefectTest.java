@@ -88,6 +88,8 @@ class SecondDefectTest {
         assertTrue(repair.rescues().containsAll(List.of(new Step.Cut(2, "ledger-0", "node2/data/ledger-0", 56),
             new Step.Cut(3, "ledger-2", "node3/data/ledger-2", 48))), repair.rescues()::toString);
         has(plan(crash("gap-before-last-segment")), "ledger-0 offsets 78 to 79");
+        String table = Ran.run("partitions", "--format=csv", crash("gap-before-last-segment").toString()).out();
+        assertTrue(table.matches("(?s).*,ledger-0,[13],node.,ledger-0,\\d+,78,\\d+,true,.*"), table);
     }
 
     /** Node 3's orders-0 lacks 172 and 173. No replica of events-0 has 158 to 173, but they lie behind a hole. */
@@ -192,7 +194,8 @@ class SecondDefectTest {
             Files.write(log, Arrays.copyOf(Files.readAllBytes(log), 20_000));
         }
         String said = plan(folder);
-        has(said, "--voters 1,2,3 --plan", "How to bring back the quorum", "Verify the repair");
+        has(said, "--voters 1,2,3 --plan", "How to bring back the quorum");
+        assertTrue(said.matches(".*Put the new metadata log in place.*Verify the repair.*Start nodes 1, 2 and 3.*"), said);
         assertFalse(said.contains("Once the other voters have a leader") || said.contains("Start node 1 if"), said);
     }
 

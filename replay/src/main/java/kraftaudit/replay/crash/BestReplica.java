@@ -25,6 +25,11 @@ public final class BestReplica {
         });
     }
 
+    /** The one that leads after a repair, which cuts a log at a gap if another replica has records there. */
+    public static Optional<Replica> afterCuts(Partition partition) {
+        return of(Gaps.of(partition).partition());
+    }
+
     /** Whether a broker's log is known to lack messages that were, or may have been, acknowledged. */
     public static boolean isShort(Partition partition, int broker) {
         Optional<ReplicaLog> own = partition.replica(broker).log();

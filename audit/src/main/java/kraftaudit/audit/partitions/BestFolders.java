@@ -1,0 +1,32 @@
+package kraftaudit.audit.partitions;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.replicas.Outlook;
+import kraftaudit.audit.replicas.Replica;
+import kraftaudit.replay.crash.BestReplica;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
+
+/**
+ * The best folder of each partition. Where a log has a gap, its end says too little, and the model of the restart decides.
+ *
+ * @param byModel the broker of the best replica, by the name of such a partition
+ */
+record BestFolders(Map<String, Integer> byModel) {
+    static BestFolders of(Analysis analysis) {
+        return analysis.derived(BestFolders.class, any -> new BestFolders(Nodes.model(analysis).cluster().partitions().stream()
+            .filter(BestFolders::hasGap)
+            .collect(Collectors.toMap(Partition::name, partition -> BestReplica.afterCuts(partition).orElseThrow().broker()))));
+    }
+
+    private static boolean hasGap(Partition partition) {
+        return partition.replicas().stream().flatMap(replica -> replica.log().stream()).anyMatch(log -> !log.gaps().isEmpty());
+    }
+
+    Optional<Replica> in(Outlook outlook) {
+        return Optional.ofNullable(byModel.get(outlook.name())).flatMap(outlook::served).or(outlook::best);
+    }
+}
