@@ -1,5 +1,7 @@
 package kraftaudit.audit.cli;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +29,10 @@ import picocli.CommandLine.Spec;
     footer = {"", "Examples:", "  kraft-audit explain V10", "  kraft-audit explain ISR",
     "  kraft-audit explain high watermark", "  kraft-audit explain 'Stored node id 2 does not match previous node id 1'"})
 final class ExplainCommand implements Callable<Integer>, OutputOptions.Has {
+    private static final int LONGEST_INPUT = 1 << 20;
+
     @Parameters(paramLabel = "WORD", arity = "0..*", completionCandidates = Candidates.Words.class,
-        description = "a rule id, a term from a report, or an error message of Kafka in quotes")
+        description = "a rule id, a term from a report, or an error message of Kafka in quotes; - reads it from standard input")
     private List<String> words = List.of();
     @Mixin
     private OutputOptions output;
@@ -41,9 +45,18 @@ final class ExplainCommand implements Callable<Integer>, OutputOptions.Has {
     }
 
     @Override
-    public Integer call() throws WrongUsage {
-        spec.commandLine().getOut().print(words.isEmpty() ? all() : explained(String.join(" ", words), output.style()));
+    public Integer call() throws WrongUsage, IOException {
+        String text = words.equals(List.of("-")) ? standardInput() : String.join(" ", words);
+        spec.commandLine().getOut().print(words.isEmpty() ? all() : explained(text, output.style()));
         return ExitCode.NOTHING;
+    }
+
+    private static String standardInput() throws WrongUsage, IOException {
+        byte[] bytes = System.in.readNBytes(LONGEST_INPUT + 1);
+        if (bytes.length > LONGEST_INPUT) {
+            throw new WrongUsage("standard input is too long for a message; give a whole log to `kraft-audit logs -`");
+        }
+        return new String(bytes, StandardCharsets.UTF_8).strip();
     }
 
     /** The page of a rule, or what a word of a report means. */

@@ -112,6 +112,12 @@ final class LogsCommand extends CaptureCommand {
                 return explain(archives.pasted().filter(Explanation::isMessage)
                     .filter(text -> format.format() == FormatOption.Format.TEXT).orElseThrow(() -> noLog));
             }
+            boolean wantsOnlyWords = format.format() == FormatOption.Format.TEXT && failOn == AuditCommand.FailOn.NEVER;
+            Optional<String> withoutTimes = archives.pasted().filter(Explanation::isMessage).filter(Explanation::lacksTimes);
+            if (withoutTimes.isPresent() && wantsOnlyWords && input().paths().size() == 1) {
+                explain(withoutTimes.get());
+                return ExitCode.NOTHING;
+            }
             pasted = archives.pasted().map(Explanation::find).orElse(List.of());
             if (found.textLogs().isEmpty()) {
                 throw new NothingFound(input().paths().stream().map(path -> path + ": no text log in it; Kafka writes server.log "

@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.settings.Acceptance;
+import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
@@ -42,13 +44,15 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         Profile profile) {
         List<FileReading<ServerSettings>> readable = files.stream().filter(file -> file.value().isPresent()).toList();
         List<Node> nodes = new ArrayList<>();
+        List<NodeSettings> inForce = new ArrayList<>();
         for (FileReading<ServerSettings> file : readable) {
             List<Release> releases = upgrade.map(List::of).orElse(Releases.of(settings(file)).possible());
-            nodes.add(new Node(file, Optional.of(releases.get(0)).filter(only -> releases.size() == 1),
-                Acceptance.of(settings(file), releases)));
+            NodeSettings node = NodeSettings.of(settings(file).nodeId().orElse(-1), settings(file), new Releases(releases));
+            inForce.add(node);
+            nodes.add(new Node(file, Optional.of(releases.get(0)).filter(only -> releases.size() == 1), node.acceptance()));
         }
         boolean knowsAllIds = readable.stream().allMatch(file -> settings(file).nodeId().isPresent());
-        List<Problem> together = new ArrayList<>();
+        List<Problem> together = new ArrayList<>(StartRules.ofContainers(inForce));
         SortedSet<Integer> absent = new TreeSet<>();
         for (List<FileReading<ServerSettings>> cluster : clusters(readable)) {
             List<Integer> ids = cluster.stream().map(file -> settings(file).nodeId().getAsInt()).toList();
@@ -60,6 +64,7 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
             cluster.stream().flatMap(file -> settings(file).voterIds().stream()).filter(id -> knowsAllIds && !ids.contains(id))
                 .forEach(absent::add);
         }
+        together.sort(Comparator.comparing(Problem::effect));
         return new SettingsAlone(List.copyOf(nodes), List.copyOf(together), List.copyOf(absent));
     }
 
@@ -100,9 +105,11 @@ record SettingsAlone(List<Node> nodes, List<Problem> together, List<Integer> abs
         if (nodes.stream().anyMatch(node -> !node.acceptance().refusals().isEmpty())) {
             return Answer.REFUSED;
         }
-        if (!together.isEmpty()) {
+        if (together.stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
             return Answer.IMPAIRED;
         }
-        return nodes.stream().allMatch(node -> node.acceptance().doubts().isEmpty()) ? Answer.NO_OBSTACLE : Answer.UNKNOWN;
+        boolean hasOpenAddress = together.stream().anyMatch(problem -> problem.rule().equals("N09"));
+        boolean hasDoubt = nodes.stream().anyMatch(node -> !node.acceptance().doubts().isEmpty());
+        return hasOpenAddress || hasDoubt ? Answer.UNKNOWN : Answer.NO_OBSTACLE;
     }
 }

@@ -11,6 +11,7 @@ import kraftaudit.audit.logs.LogsText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.settings.Doubt;
+import kraftaudit.audit.settings.IgnoredVariable;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.upgrades.Release;
@@ -65,9 +66,9 @@ final class WithoutDirectories {
                 + "directories of log.dirs, Kafka does not start: mount the disk or, for a new node, run kafka-storage.sh format "
                 + "with the cluster's id.");
         } else {
-            page.line(0, 2, "No formatted log directory was found, so nothing else was audited, and neither were ports, host "
-                + "names and certificates. A new node also needs kafka-storage.sh format with the cluster's id, unless its image "
-                + "runs that.");
+            page.line(0, 2, "No formatted log directory was found, so nothing else was audited. No host name was looked up, and "
+                + "no port or certificate was tried. A new node also needs kafka-storage.sh format with the cluster's id, unless "
+                + "its image runs that.");
         }
         return page.toString();
     }
@@ -89,6 +90,8 @@ final class WithoutDirectories {
             node.acceptance().refusals().forEach(refusal -> page.line(2, 4, refusal.what()));
         });
         alone.together().stream().map(WithoutDirectories::sentences).distinct().forEach(words -> page.line(0, 2, words));
+        alone.nodes().stream().flatMap(node -> IgnoredVariable.of(node.file().value().orElseThrow()).stream()).distinct()
+            .forEach(variable -> page.line(0, 2, variable.name() + " has no effect. Did you mean " + variable.meant() + "?"));
         alone.nodes().stream().filter(node -> node.acceptance().refusals().isEmpty()).forEach(node -> {
             List<String> doubts = node.acceptance().doubts().stream().map(Doubt::words).distinct().toList();
             page.line(0, 2, "No value in " + name(node) + " is one that " + (node.release().isEmpty() ? "every release of " : "")

@@ -23,6 +23,7 @@ import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.LoggedChange;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.words.PartitionSentences;
+import kraftaudit.reader.threads.Handover;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -36,6 +37,7 @@ import kraftaudit.replay.state.Origin;
  * kept as a few numbers: its partition, what happened to it, and its offset.
  */
 public final class ChangeIndex {
+    private static final int CHANGES_AT_ONCE = 2000;
     private static final String PARTITION = "partition ";
     private static final int[] NONE = {};
 
@@ -70,12 +72,13 @@ public final class ChangeIndex {
     static ChangeIndex read(CaptureInput capture, CaptureHistory cluster, BooleanSupplier stop) throws IOException {
         ChangeIndex index = new ChangeIndex();
         Map<Effect, Integer> effectNumbers = new HashMap<>();
-        try (GroupQueue queue = new GroupQueue(group -> index.add(cluster, group, effectNumbers))) {
+        try (Handover<ChangeGroup> queue = new Handover<>(group -> index.add(cluster, group, effectNumbers),
+            group -> 1 + group.effects().size(), CHANGES_AT_ONCE)) {
             new ClusterChanges(capture, cluster, 0, Long.MAX_VALUE).groups(group -> {
                 if (stop.getAsBoolean()) {
                     throw new CancellationException();
                 }
-                queue.add(group);
+                queue.accept(group);
             });
             queue.finish();
         }

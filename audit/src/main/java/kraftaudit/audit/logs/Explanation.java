@@ -1,8 +1,13 @@
 package kraftaudit.audit.logs;
 
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.report.Page;
+import kraftaudit.reader.text.Entry;
+import kraftaudit.reader.text.EntryReader;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Listing;
 import kraftaudit.replay.catalogue.Pasted;
@@ -27,6 +32,13 @@ public final class Explanation {
     public static boolean isMessage(String text) {
         return text.strip().split("\\s+").length > MOST || Pasted.rootException(text).isPresent()
             || text.strip().matches("(?s)[A-Z]+(_[A-Z]+){2,}|.*\\b(ERROR|WARN|FATAL)\\b.*");
+    }
+
+    /** Whether no line has a time, so that the text cannot show the life of a process. */
+    public static boolean lacksTimes(String text) {
+        List<Entry> entries = new ArrayList<>();
+        EntryReader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), entries::add);
+        return entries.stream().noneMatch(entry -> entry.stamp().isKnown() || entry.origin() == Entry.Origin.SYSTEM);
     }
 
     /** Writes the meaning and the next step. There is a next step for a message that is not in the catalogue, too. */

@@ -154,9 +154,12 @@ public final class LogsText {
     public static List<String> account(List<TextLogs.FileRead> files) {
         List<String> sentences = new ArrayList<>();
         long notUnderstood = sum(files, TextLogs.FileRead::notUnderstood);
-        sentences.add(String.format(Locale.ROOT, "Read %,d lines in %s", sum(files, TextLogs.FileRead::lines),
-            English.count(files.size(), "file")) + (notUnderstood == 0 ? "."
-            : String.format(Locale.ROOT, "; %,d of them were not understood.", notUnderstood)));
+        long lines = sum(files, TextLogs.FileRead::lines);
+        String read = String.format(Locale.ROOT, "Read %,d %s in %s", lines, lines == 1 ? "line" : "lines",
+            English.count(files.size(), "file"));
+        String missed = String.format(Locale.ROOT, "; %,d %s not understood", notUnderstood,
+            notUnderstood == 1 ? "was" : "of them were");
+        sentences.add(read + (notUnderstood == 0 ? "" : missed) + ".");
         sentences.addAll(gaps(files));
         return sentences;
     }

@@ -59,7 +59,7 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
         List<Stop> stops = new ArrayList<>(run(values, ValueChecks.of(values)));
         values.settings().launch().ifPresent(launch -> launch.obstacles().forEach(obstacle -> stops.add(of(obstacle))));
         if (values.settings().list("process.roles").isEmpty()) {
-            stops.add(withoutRoles(values.settings()));
+            stops.add(withoutRoles(values));
         } else {
             stops.addAll(run(values, RoleChecks.ALL));
             List<Stop> ofListeners = run(values, ListenerChecks.ALL);
@@ -67,6 +67,7 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
             ofListeners.stream().filter(stop -> stop.doubt.isPresent()).forEach(stops::add);
             stops.addAll(run(values, RelationChecks.ALL));
             stops.addAll(run(values, UseChecks.ALL));
+            stops.addAll(run(values, SiteChecks.ALL));
         }
         return new Acceptance(stops.stream().flatMap(stop -> stop.refusal.stream()).toList(),
             stops.stream().flatMap(stop -> stop.doubt.stream()).toList());
@@ -78,16 +79,21 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
             return Values.doubt(Doubt.Kind.SCRIPT, variable);
         }
         String cause = variable.equals("KAFKA_PORT") ? ", which Kubernetes does if there is a Service named kafka" : "";
-        return Values.refusal(Refusal.Kind.SCRIPT, variable, "its image's start script ends because " + variable
-            + (obstacle.missing() ? " is not set" : " is set" + cause));
+        String fault = switch (obstacle.fault()) {
+            case MISSING -> " is not set";
+            case SET -> " is set" + cause;
+            case NO_UUID -> " is not an id of 22 characters, as kafka-storage.sh random-uuid prints it";
+        };
+        return Values.refusal(Refusal.Kind.SCRIPT, variable, "its image's start script ends because " + variable + fault);
     }
 
     /** A plain file without roles can be an excerpt. */
-    private static Stop withoutRoles(ServerSettings settings) {
-        if (settings.isInZooKeeperMode()) {
+    private static Stop withoutRoles(Values values) {
+        ServerSettings settings = values.settings();
+        boolean isWholeContainer = settings.launch().filter(launch -> launch.whole() && launch.isContainer()).isPresent();
+        if (settings.isInZooKeeperMode() && (!isWholeContainer || values.defines("zookeeper.connect"))) {
             return Values.doubt(Doubt.Kind.ZOOKEEPER, "");
         }
-        boolean isWholeContainer = settings.launch().filter(launch -> launch.whole() && launch.isContainer()).isPresent();
         if (isWholeContainer && settings.values().getOrDefault("process.roles", "").isEmpty()) {
             return Values.refusal(Refusal.Kind.MISSING, "process.roles", "process.roles is not set");
         }

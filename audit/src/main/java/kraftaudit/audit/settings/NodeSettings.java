@@ -99,6 +99,18 @@ public final class NodeSettings {
         });
     }
 
+    /** The addresses that it binds. A port that is unknown is 0. */
+    public List<Endpoint> bound() {
+        return agreed(values -> Optional.of(Listener.parse(values, Listener.BOUND).stream()
+            .map(one -> new Endpoint(one.name(), one.host(), one.port())).toList())).orElse(List.of());
+    }
+
+    /** Its log directories, which can be Kafka's default. */
+    public List<String> directories() {
+        return given.directories().isEmpty() ? agreed(values -> Optional.of(values.logDirectories())).orElse(List.of())
+            : given.directories();
+    }
+
     /** The ports on which it listens as a controller; none if one of them is unknown. */
     public List<Integer> controllerPorts() {
         List<String> names = controllerListeners();

@@ -20,7 +20,7 @@ final class UseChecks {
     private UseChecks() {
     }
 
-    private static void require(boolean holds, String key, String otherwise) throws Stop {
+    static void require(boolean holds, String key, String otherwise) throws Stop {
         if (!holds) {
             throw Values.refusal(Refusal.Kind.UNUSABLE, key, otherwise);
         }

@@ -114,6 +114,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         problems.addAll(SettingsChecks.withoutCopy(analysis));
         problems.addAll(WorkChecks.of(analysis));
         problems.addAll(PeerChecks.of(analysis));
+        problems.addAll(ContainerChecks.of(analysis));
         betweenNodes.stream().filter(problem -> problem.node() < 0).forEach(problems::add);
         QuorumChecks.withoutVoters(analysis).ifPresent(problems::add);
         analysis.looseSettings().stream().filter(file -> file.value().isEmpty()).forEach(file -> problems.add(unread(file)));

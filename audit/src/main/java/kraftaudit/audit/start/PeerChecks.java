@@ -3,11 +3,7 @@ package kraftaudit.audit.start;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
@@ -22,9 +18,6 @@ import kraftaudit.reader.settings.Launch;
 
 /** Settings of a new cluster's nodes that contradict each other. Once it has run, its metadata log is the better judge. */
 final class PeerChecks {
-    private static final Pattern VOTER = Pattern.compile("([0-9]{1,9})@([\\w.-]+):([0-9]{1,5})");
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127\\.[0-9.]+");
-
     private final ClusterSettings settings;
     private final List<Problem> found = new ArrayList<>();
 
@@ -40,8 +33,6 @@ final class PeerChecks {
         checks.sharedIds(analysis.looseSettings());
         if (checks.found.isEmpty()) {
             checks.voters();
-            checks.settings.byId().values().forEach(checks::voterAddresses);
-            checks.settings.brokers().forEach(checks::loopback);
             if (analysis.nodes().isEmpty()) {
                 checks.clusterIds();
             }
@@ -82,49 +73,6 @@ final class PeerChecks {
         add("N02", amongControllers > 1 ? Effect.BROKEN : Effect.AT_RISK, List.copyOf(settings.byId().keySet()),
             "the nodes disagree on the voters: " + QuorumChecks.VOTERS + " lists " + String.join(", but ", lists),
             "Give all nodes the same " + QuorumChecks.VOTERS + ".");
-    }
-
-    /** Only containers of one network are known to reach each other directly, without an alias or a forwarded port. */
-    private void voterAddresses(NodeSettings node) {
-        for (String entry : node.given().list(QuorumChecks.VOTERS)) {
-            Matcher parts = VOTER.matcher(entry);
-            NodeSettings voter = parts.matches() ? settings.byId().get(Integer.valueOf(parts.group(1))) : null;
-            if (voter == null) {
-                continue;
-            }
-            String host = parts.group(2).toLowerCase(Locale.ROOT);
-            boolean isLoopback = LOOPBACK.matcher(host).matches();
-            boolean asksItself = isLoopback && voter == node && node.given().launch().filter(Launch::isContainer).isPresent();
-            if (!asksItself && (hosts(node).isEmpty() || hosts(voter).isEmpty())) {
-                continue;
-            }
-            boolean isItsHost = isLoopback ? voter == node : hosts(voter).contains(host);
-            // Compose also names a container after its project and its service.
-            boolean mayBeItsHost = !isLoopback && (host.contains(".") || hosts(voter).stream().anyMatch(name ->
-                host.matches(".+[-_]" + Pattern.quote(name) + "[-_][0-9]+")));
-            List<Integer> ports = voter.controllerPorts();
-            String looks = "node " + node.id() + " looks for controller " + voter.id() + " at " + host + ":" + parts.group(3);
-            if (!isItsHost && !mayBeItsHost) {
-                add("N09", Effect.BROKEN, List.of(node.id()), looks + ", which is not a name of that controller's container",
-                    "Correct " + QuorumChecks.VOTERS + ".");
-            } else if (isItsHost && !ports.isEmpty() && !ports.contains(Integer.valueOf(parts.group(3)))) {
-                add("N09", Effect.BROKEN, List.of(node.id()), looks + ", but that controller listens on port "
-                    + English.and(ports), "Correct " + QuorumChecks.VOTERS + ".");
-            }
-        }
-    }
-
-    private void loopback(NodeSettings broker) {
-        if (settings.brokers().size() > 1 && !hosts(broker).isEmpty()) {
-            broker.brokerListener().flatMap(broker::address).filter(address -> LOOPBACK.matcher(address.host()).matches())
-                .ifPresent(address -> add("N09", Effect.BROKEN, List.of(broker.id()), "broker " + broker.id() + " advertises "
-                    + address + " to the other brokers, where that means their own container",
-                    "Advertise the name of its container on the inter-broker listener."));
-        }
-    }
-
-    private static Set<String> hosts(NodeSettings node) {
-        return node.given().launch().map(Launch::hosts).orElse(Set.of());
     }
 
     private void clusterIds() {

@@ -1,6 +1,5 @@
 package kraftaudit.audit.start;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,6 +12,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
@@ -62,11 +62,15 @@ public final class StartRules {
     private StartRules() {
     }
 
-    /** What comparing the nodes shows, worst first, for a cluster of which there are only settings. */
+    /** What comparing the nodes shows, for a cluster of which there are only settings. */
     public static List<Problem> betweenNodes(Analysis analysis, boolean hasAllBrokers) {
-        List<Problem> ofWork = hasAllBrokers ? WorkChecks.of(analysis) : List.of();
-        return Stream.of(PeerChecks.of(analysis), ConnectionChecks.of(analysis), ofWork).flatMap(List::stream)
-            .filter(problem -> problem.effect() != Problem.Effect.NOTE).sorted(Comparator.comparing(Problem::effect)).toList();
+        List<Problem> ofWork = hasAllBrokers ? WorkChecks.ofSettings(analysis) : List.of();
+        return Stream.of(PeerChecks.of(analysis), ConnectionChecks.of(analysis), ofWork).flatMap(List::stream).toList();
+    }
+
+    /** What the networks and volumes of containers show about the nodes in them. */
+    public static List<Problem> ofContainers(List<NodeSettings> nodes) {
+        return ContainerChecks.of(nodes);
     }
 
     private static ToLongFunction<Analysis> nodes(Predicate<NodeCopy> examined) {

@@ -10,6 +10,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
@@ -48,13 +49,26 @@ final class WorkChecks {
     }
 
     static List<Problem> of(Analysis analysis) {
+        return of(analysis, List.of(SHARES));
+    }
+
+    /** For settings alone. Hardly any of them provide for share groups, so that is not worth a line. */
+    static List<Problem> ofSettings(Analysis analysis) {
+        return of(analysis, List.of());
+    }
+
+    private static List<Problem> of(Analysis analysis, List<InternalTopic> rarelyUsed) {
         WorkChecks checks = new WorkChecks(analysis);
         if (checks.knowsBrokers()) {
             checks.internalTopic(OFFSETS, Effect.AT_RISK);
             // Many clusters never use transactions or share groups.
             checks.internalTopic(TRANSACTIONS, checks.hasRefusedTransactions() ? Effect.AT_RISK : Effect.NOTE);
-            checks.internalTopic(SHARES, Effect.NOTE);
+            rarelyUsed.forEach(topic -> checks.internalTopic(topic, Effect.NOTE));
             checks.newTopics();
+            if (analysis.last().offset() < 0) {
+                checks.minIsr("min.insync.replicas");
+                checks.minIsr(TRANSACTIONS.prefix() + "min.isr");
+            }
         }
         checks.heartbeats();
         checks.onBothRoles();
@@ -135,6 +149,17 @@ final class WorkChecks {
             "no topic can be created without a replication factor of its own, because " + key + " asks for more brokers, and "
                 + brokersWords(), "Add brokers, or set " + key + "=" + brokers
                 + " and restart.");
+    }
+
+    /** Later releases lower the minimum to the number of a partition's replicas. */
+    private void minIsr(String key) {
+        long brokers = brokers();
+        List<NodeSettings> asking = where(settings.brokers(),
+            node -> node.given().has(key) && node.number(key).orElse(0L) > brokers);
+        boolean refuses = asking.stream().anyMatch(node -> !node.releases().possibly(Behaviour.CAPS_MIN_ISR));
+        add(refuses ? Effect.AT_RISK : Effect.NOTE, asking, key + " asks for more brokers, and " + brokersWords()
+            + "; before Kafka " + Behaviour.CAPS_MIN_ISR.first() + ", writes with acks=all then fail",
+            "Add brokers, or set " + key + "=" + brokers + " and restart.");
     }
 
     /** The timeout is the controller's, and the interval is the broker's. */

@@ -9,7 +9,8 @@ import kraftaudit.reader.text.Sniffer;
 final class TextLogFiles {
     /** Documents and programs quote logs. */
     private static final Pattern NO_LOG =
-        Pattern.compile("(?is)\\._.*|.*\\.(html?|md|rst|adoc|java|scala|py|sh|jar|class|ya?ml)");
+        Pattern.compile("(?is)\\._.*|.*\\.(md|rst|adoc|java|scala|py|sh|jar|class|ya?ml)");
+    private static final Pattern WEB_PAGE = Pattern.compile("(?is).*\\.html?");
 
     private TextLogFiles() {
     }
@@ -22,6 +23,9 @@ final class TextLogFiles {
         }
         Sniffer.Verdict verdict;
         try (InputStream in = unpacker.read(file.path())) {
+            if (WEB_PAGE.matcher(file.ownName()).matches()) {
+                return Sniffer.isExportedPage(in) ? file.as(FileKind.TEXT_LOG, "") : file;
+            }
             verdict = Sniffer.judge(in);
         } catch (IOException unreadable) {
             verdict = Sniffer.Verdict.UNKNOWN;

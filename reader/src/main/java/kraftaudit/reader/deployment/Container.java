@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import kraftaudit.reader.settings.Site;
 
 /**
  * A container as a file describes it.
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  * @param hosts     the names under which other containers reach it; empty if they are unknown
  */
 record Container(String name, String image, Map<String, String> variables, String script, Mount mount, boolean hasUnseen,
-    List<String> files, Set<String> hosts, int replicas) {
+    List<String> files, Set<String> hosts, int replicas, Site site) {
     private static final Pattern SETTINGS_FOLDER =
         Pattern.compile("(/mnt/shared/config|(/opt)?/bitnami/kafka/config)/?");
     private static final Pattern SETTINGS_FILE = Pattern.compile(".*/(server|kafka|broker|controller)\\.properties");
@@ -38,7 +39,7 @@ record Container(String name, String image, Map<String, String> variables, Strin
 
     /** Variables of which nothing says who uses them. */
     static Container ofVariables(String name, Map<String, String> variables, boolean hasUnseen) {
-        return new Container(name, "", variables, "", Mount.NONE, hasUnseen, List.of(), Set.of(), 0);
+        return new Container(name, "", variables, "", Mount.NONE, hasUnseen, List.of(), Set.of(), 0, Site.UNKNOWN);
     }
 
     /** Whether an image takes server.properties from a folder that is mounted there. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.reader.settings.Site;
 
 /** The nodes that a set of files describes. The files are read together, because they refer to each other. */
 public final class Deployments {
@@ -79,7 +80,7 @@ public final class Deployments {
             return new Container(container.path("Name").asText().replaceFirst("^/", ""), config.path("Image").asText("its own"),
                 EnvFile.assignments(config.get("Env").valueStream().map(JsonNode::asText).toList()),
                 Documents.words(config.path("Entrypoint"), config.path("Cmd")),
-                hasMount ? Container.Mount.UNSEEN : Container.Mount.NONE, false, List.of(), Set.of(), 1);
+                hasMount ? Container.Mount.UNSEEN : Container.Mount.NONE, false, List.of(), Set.of(), 1, Site.UNKNOWN);
         });
     }
 

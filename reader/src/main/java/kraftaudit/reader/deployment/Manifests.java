@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.settings.Site;
 
 /** The Kubernetes objects of all files. A workload can refer to a ConfigMap in another file. Secrets are never opened. */
 final class Manifests {
@@ -34,6 +36,10 @@ final class Manifests {
     private record Resource(String file, JsonNode tree) {
         String name() {
             return tree.path("metadata").path("name").asText();
+        }
+
+        String folder() {
+            return file.substring(0, file.lastIndexOf('/') + 1);
         }
 
         /** People also save only the data of a ConfigMap. */
@@ -61,7 +67,7 @@ final class Manifests {
 
     private List<Described> ofWorkload(Resource workload) {
         JsonNode spec = workload.tree().path("spec");
-        JsonNode pod = spec.has("template") ? spec.get("template").path("spec") : spec;
+        JsonNode pod = PodNetwork.pod(workload.tree()).path("spec");
         List<Described> nodes = new ArrayList<>();
         for (JsonNode each : Documents.elements(pod.path("containers"))) {
             List<Resource> sources = new ArrayList<>();
@@ -76,13 +82,35 @@ final class Manifests {
             Container container = new Container(workload.name(), each.path("image").asText("its own"), variables,
                 Documents.words(each.path("command"), each.path("args")), mount, hasUnseen,
                 sources.stream().map(Resource::file).distinct().toList(), Set.of(),
-                Math.max(1, spec.path("replicas").asInt(1)));
+                Math.max(1, spec.path("replicas").asInt(1)), site(workload, pod, each));
             if (StartScript.isNode(container)) {
                 nodes.add(StartScript.run(container));
                 referenced.addAll(sources);
             }
         }
         return nodes;
+    }
+
+    /** Two workloads of one name are alternatives, and then only what is in the same file belongs to each. */
+    private Site site(Resource workload, JsonNode pod, JsonNode container) {
+        List<Resource> inFolder = resources.stream().filter(other -> other.folder().equals(workload.folder())).toList();
+        boolean hasAlternative = inFolder.stream().anyMatch(other -> other != workload && other.name().equals(workload.name())
+            && PodNetwork.pod(other.tree()).path("spec").has("containers"));
+        List<JsonNode> around = inFolder.stream().filter(other -> !hasAlternative || other.file().equals(workload.file()))
+            .map(Resource::tree).toList();
+        boolean hasOtherNames = pod.path("hostNetwork").asBoolean() || pod.has("hostAliases");
+        List<Site.Volume> volumes = Documents.elements(container.path("volumeMounts")).stream()
+            .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
+                mount.path("readOnly").asBoolean())).toList();
+        return new Site(hasAlternative ? workload.file() : workload.folder() + ".",
+            hasOtherNames ? Network.UNKNOWN : new PodNetwork(workload.tree(), around), volumes, Map.of(), Set.of());
+    }
+
+    private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {
+        return Documents.elements(pod.path("volumes")).stream()
+            .filter(volume -> volume.path("name").equals(mount.path("name")) && !mount.has("subPathExpr"))
+            .map(volume -> volume.at("/persistentVolumeClaim/claimName").asText()).filter(name -> !name.isEmpty()).findFirst()
+            .map(name -> workload.tree().at("/metadata/namespace").asText() + "/" + name + "/" + mount.path("subPath").asText());
     }
 
     /** Kubernetes gives each pod variables for every Service that has an address. */

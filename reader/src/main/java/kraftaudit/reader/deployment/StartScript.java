@@ -1,6 +1,7 @@
 package kraftaudit.reader.deployment;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.settings.Definition;
+import kraftaudit.reader.settings.Definitions;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.Launch.Credential;
+import kraftaudit.reader.settings.Launch.Fault;
 import kraftaudit.reader.settings.Launch.Image;
 import kraftaudit.reader.settings.Launch.Obstacle;
 import kraftaudit.reader.settings.Shape;
@@ -18,6 +24,9 @@ import kraftaudit.reader.settings.Shape;
 /** What the start script of an image makes of a container's variables. */
 final class StartScript {
     private static final String APACHE_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
+    /** Before this release, kafka-storage.sh format only takes 16 bytes in base64. */
+    private static final String TAKES_ANY_CLUSTER_ID = "3.7";
+    private static final Pattern UUID = Pattern.compile("[\\w-]{22}(==)?");
     private static final String ROLES = "process.roles";
     private static final String BOUND = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
@@ -88,7 +97,9 @@ final class StartScript {
             addDefaults();
         }
         Launch launch = new Launch(container.name(), name.image(), name.release(), whole, container.files(), container.hosts(),
-            container.replicas(), whole ? clusterId() : Optional.empty(), showsAll ? obstacles() : List.of());
+            container.replicas(), whole ? clusterId() : Optional.empty(), showsAll ? obstacles() : List.of(),
+            container.site(), whole && !container.mount().exists() ? lacking() : Set.of(),
+            showsAll && !ignoresVariables ? ignored() : List.of());
         return new Described(usesFile ? container.mount().text().orElse("") : "", settings, launch);
     }
 
@@ -162,9 +173,7 @@ final class StartScript {
 
     /** Without one, Apache's image has the same for all containers, and Bitnami's makes one up for each. */
     private Optional<String> clusterId() {
-        List<String> names = name.image() == Image.BITNAMI ? List.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID")
-            : List.of("CLUSTER_ID");
-        Optional<String> given = names.stream().map(variables::get).filter(id -> id != null && !id.isEmpty()).findFirst();
+        Optional<String> given = clusterIdVariable().map(variables::get);
         if (given.isPresent()) {
             return given.filter(id -> id.matches("[\\w-]{1,64}"));
         }
@@ -175,12 +184,52 @@ final class StartScript {
         };
     }
 
+    private Optional<String> clusterIdVariable() {
+        List<String> names = name.image() == Image.BITNAMI ? List.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID")
+            : List.of("CLUSTER_ID");
+        return names.stream().filter(variable -> !variables.getOrDefault(variable, "").isEmpty()).findFirst();
+    }
+
+    /** Bitnami's script writes these settings itself. */
+    private Set<Credential> lacking() {
+        if (name.image() != Image.APACHE && name.image() != Image.CONFLUENT) {
+            return Set.of();
+        }
+        Set<Credential> lacking = EnumSet.allOf(Credential.class);
+        variables.forEach((variable, value) -> {
+            boolean mayNameFile = value.contains("login.config") || value.contains(Shape.UNKNOWN) || value.contains("@");
+            if (variable.contains("JAAS") || variable.matches(".*_(OPTS|OPTIONS|ARGS)") && mayNameFile) {
+                lacking.remove(Credential.JAAS);
+            }
+            if (variable.contains("KEYSTORE") || variable.contains("ENGINE_FACTORY") || variable.contains("PROVIDER")) {
+                lacking.remove(Credential.KEY_STORE);
+            }
+        });
+        return lacking;
+    }
+
+    private List<String> ignored() {
+        if (name.image().compareTo(Image.OTHER) >= 0) {
+            return List.of();
+        }
+        Set<String> defined = Definitions.all().stream().map(Definition::name).collect(Collectors.toSet());
+        return variables.keySet().stream().filter(variable -> variable.matches("KAFKA_[A-Z0-9_]{1,80}")).filter(variable -> {
+            String key = key(variable, variable.startsWith("KAFKA_CFG_") ? "KAFKA_CFG_" : "KAFKA_");
+            return !defined.contains(key) || !settings.containsKey(key);
+        }).sorted().toList();
+    }
+
     private List<Obstacle> obstacles() {
         List<Obstacle> found = new ArrayList<>();
+        if (settings.containsKey(ROLES) && name.isBefore(TAKES_ANY_CLUSTER_ID)) {
+            clusterIdVariable().filter(variable -> !variables.get(variable).contains(Shape.UNKNOWN))
+                .filter(variable -> !UUID.matcher(variables.get(variable).strip()).matches())
+                .ifPresent(variable -> found.add(new Obstacle(variable, Fault.NO_UUID, true)));
+        }
         boolean isConfluent = name.image() == Image.CONFLUENT;
         if (isConfluent || name.image() == Image.UNSTATED) {
             REFUSED_BY_CONFLUENT.stream().filter(this::isSet)
-                .forEach(variable -> found.add(new Obstacle(variable, false, isConfluent)));
+                .forEach(variable -> found.add(new Obstacle(variable, Fault.SET, isConfluent)));
         }
         if (!isSet("KAFKA_PROCESS_ROLES") || !isConfluent && name.image() != Image.APACHE) {
             return found;
@@ -190,7 +239,13 @@ final class StartScript {
         String advertised = variables.getOrDefault("KAFKA_ADVERTISED_LISTENERS", "");
         boolean isOnlyController = variables.get("KAFKA_PROCESS_ROLES").equals("controller");
         if (isOnlyController && isSet("KAFKA_ADVERTISED_LISTENERS")) {
-            found.add(new Obstacle("KAFKA_ADVERTISED_LISTENERS", false, isKnownScript));
+            found.add(new Obstacle("KAFKA_ADVERTISED_LISTENERS", Fault.SET, isKnownScript));
+        }
+        boolean wantsDynamicQuorum = variables.get("KAFKA_PROCESS_ROLES").contains("controller")
+            && isSet("KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS") && !container.mount().exists();
+        if (!isConfluent && wantsDynamicQuorum) {
+            // It formats without --standalone or any other flag for a dynamic quorum.
+            need(found, name.isBefore("4.4"), "KAFKA_CONTROLLER_QUORUM_VOTERS");
         }
         if (isConfluent) {
             need(found, true, "CLUSTER_ID");
@@ -210,7 +265,7 @@ final class StartScript {
 
     private void need(List<Obstacle> found, boolean certain, String... needed) {
         Stream.of(needed).filter(variable -> variables.getOrDefault(variable, "").isEmpty())
-            .forEach(variable -> found.add(new Obstacle(variable, true, certain)));
+            .forEach(variable -> found.add(new Obstacle(variable, Fault.MISSING, certain)));
     }
 
     /** Whether it certainly has a value. */

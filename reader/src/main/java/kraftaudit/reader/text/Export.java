@@ -31,7 +31,7 @@ final class Export {
     static Optional<Export> of(byte[] sample) throws IOException {
         List<Line> raw = lines(Export::raw, sample);
         // A JSON document can be a single line.
-        Optional<Unpacking> special = raw.size() == 1 || hasEntriesInside(raw) ? ofRecords(sample) : Optional.empty();
+        Optional<Unpacking> special = raw.size() == 1 || hasEntriesInside(raw) ? ofRecords(raw, sample) : Optional.empty();
         if (special.isEmpty()) {
             special = ofLines(raw, sample);
         }
@@ -40,12 +40,16 @@ final class Export {
         return special.isPresent() || newestFirst ? Optional.of(new Export(unpacking, newestFirst)) : Optional.empty();
     }
 
-    private static Optional<Unpacking> ofRecords(byte[] sample) throws IOException {
+    private static Optional<Unpacking> ofRecords(List<Line> raw, byte[] sample) throws IOException {
         StringWriter text = new StringWriter();
         Lines.reader(new ByteArrayInputStream(sample)).transferTo(text);
         Optional<String> field = JsonRecords.field(new StringReader(text.toString()));
         if (field.isPresent()) {
             return Optional.of(in -> new JsonRecords(Lines.reader(in), field.get()));
+        }
+        Optional<String> key = PairRecords.key(raw);
+        if (key.isPresent()) {
+            return Optional.of(in -> new PairRecords(raw(in), key.get()));
         }
         return CsvRecords.column(text.toString()).map(column -> in -> new CsvRecords(Lines.reader(in), column));
     }

@@ -3,14 +3,16 @@ package kraftaudit.reader.text;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 
-/** An export in JSON, as one document or as one object on each line. Kafka's text can be in a field of any name, at any depth. */
+/** An export in JSON, as one document or as one on each line. Kafka's text can be in any field or array, at any depth. */
 final class JsonRecords extends Records {
     private final JsonParser parser;
     private final String field;
@@ -28,18 +30,27 @@ final class JsonRecords extends Records {
         this.field = field;
     }
 
-    /** The name of the first field that holds an entry. */
+    /** The first place that holds an entry. */
     static Optional<String> field(Reader sample) {
         try (JsonParser parser = new JsonFactory().createParser(sample)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.VALUE_STRING && parser.currentName() != null && beginsEntry(parser.getText())) {
-                    return Optional.of(parser.currentName());
+                if (token == JsonToken.VALUE_STRING && beginsEntry(parser.getText())) {
+                    return Optional.of(place(parser.getParsingContext()));
                 }
             }
             return Optional.empty();
         } catch (IOException noJson) {
             return Optional.empty();
         }
+    }
+
+    /** The name of a field. A list of lines has the name of its field, and a column in a list of rows its index too. */
+    private static String place(JsonStreamContext context) {
+        if (!context.inArray()) {
+            return Objects.requireNonNullElse(context.getCurrentName(), "");
+        }
+        JsonStreamContext parent = context.getParent();
+        return place(parent) + (parent.inArray() ? "[" + context.getCurrentIndex() + "]" : "[]");
     }
 
     @Override
@@ -50,8 +61,10 @@ final class JsonRecords extends Records {
                 open.push(new Found());
             } else if (token == JsonToken.END_OBJECT) {
                 close(open.pop());
-            } else if (token == JsonToken.VALUE_STRING && parser.currentName() != null) {
+            } else if (token == JsonToken.VALUE_STRING && parser.getParsingContext().inObject()) {
                 note(open.element(), parser.currentName());
+            } else if (token == JsonToken.VALUE_STRING && place(parser.getParsingContext()).equals(field)) {
+                add(parser.currentTokenLocation().getLineNr(), 0, open.isEmpty() ? "" : open.element().writer, parser.getText());
             }
             return token != null;
         } catch (JsonProcessingException malformed) {

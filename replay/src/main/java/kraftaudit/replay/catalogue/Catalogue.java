@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.text.Thrown;
 import kraftaudit.replay.cluster.Field;
@@ -21,12 +23,15 @@ public final class Catalogue {
 
     private final List<Listing> listings;
     private final List<Listing> exceptions;
+    private final Set<String> aboutRequests;
     private final List<List<Candidate>> byStart = new ArrayList<>();
     private final List<Candidate> unanchored = new ArrayList<>();
 
     private Catalogue(List<Listing> listings) {
         this.listings = listings;
         this.exceptions = listings.stream().filter(listing -> !listing.thrown().isEmpty() || !listing.types().isEmpty()).toList();
+        this.aboutRequests = listings.stream().filter(Listing::aboutRequest).map(listing -> listing.known().id())
+            .collect(Collectors.toSet());
         for (int i = 0; i < BUCKETS; i++) {
             byStart.add(new ArrayList<>(0));
         }
@@ -83,6 +88,11 @@ public final class Catalogue {
             }
         }
         return null;
+    }
+
+    /** Whether the stack trace after a message says nothing about the node. False for null. */
+    public boolean isAboutRequest(Match message) {
+        return message != null && aboutRequests.contains(message.known().id());
     }
 
     /** What the most telling exception of a stack trace is, or null. */

@@ -16,9 +16,10 @@ import kraftaudit.replay.cluster.Role;
  * @param types  simple names of exceptions
  * @param hints  further text that people paste, such as a client's error; only {@code explain} uses it
  * @param unless ids of the entries that replace this one if a pasted text has them too
+ * @param aboutRequest whether its exception is about what somebody asked for, and says nothing about the node
  */
 public record Listing(KnownMessage known, List<Template> logged, List<Template> thrown, List<String> types, List<String> hints,
-    List<String> unless) {
+    List<String> unless, boolean aboutRequest) {
     private static final Pattern RELEASES = Pattern.compile("(.*\\S) +@(other|[0-9.]*-[0-9.]*)");
 
     static Listing parse(String paragraph) {
@@ -28,7 +29,7 @@ public record Listing(KnownMessage known, List<Template> logged, List<Template> 
         KnownMessage known = new KnownMessage(head[0], Role.valueOf(head[1]), text(lines, "says"), text(lines, "means"),
             text(lines, "do"), check.map(words -> words[0]), check.map(words -> words[1]), parts(lines, "after", " +"));
         return new Listing(known, templates(lines, "log"), templates(lines, "thrown"), parts(lines, "type", " +"),
-            parts(lines, "also", " \\| "), parts(lines, "unless", " +"));
+            parts(lines, "also", " \\| "), parts(lines, "unless", " +"), text(lines, "about").equals("request"));
     }
 
     private static List<String> values(List<String> lines, String key) {

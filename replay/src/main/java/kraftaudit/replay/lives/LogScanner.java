@@ -19,6 +19,7 @@ import kraftaudit.reader.text.EntryReader;
 import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.reader.text.Writer;
+import kraftaudit.reader.threads.Handover;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Catalogue.Match;
 import kraftaudit.replay.catalogue.Cleaner;
@@ -30,6 +31,7 @@ import kraftaudit.replay.cluster.TextLogs;
 public final class LogScanner {
     /** Runs kept of one file. The oldest go first. */
     private static final int MOST_RUNS = 10_000;
+    private static final int CHARACTERS_AT_ONCE = 1 << 18;
     private static final int MOST_CACHED = 256;
     private static final int LONGEST_CACHED = 1000;
     private static final Pattern SEGMENT_TIMES =
@@ -66,7 +68,7 @@ public final class LogScanner {
     public static ScannedFile scan(String name, InputStream in, int files) {
         LogScanner scanner = new LogScanner(name, new EventBudget(files));
         EntryReader.Tally tally;
-        try (EntryQueue queue = new EntryQueue(scanner::accept)) {
+        try (Handover<Entry> queue = new Handover<>(scanner::accept, Entry::length, CHARACTERS_AT_ONCE)) {
             tally = EntryReader.read(in, queue);
             queue.finish();
         }
@@ -163,15 +165,10 @@ public final class LogScanner {
         if (message != null && message.known().role() == Role.LIFE) {
             acceptLife(run, message);
         } else if (message == null ? warning : !isSlightlyAhead(message, text)) {
-            boolean hasReason = !entry.thrown().isEmpty() && !isRefusedRequest(message);
+            boolean hasReason = !entry.thrown().isEmpty() && !catalogue.isAboutRequest(message);
             burst = record(run, from, message, hasReason ? catalogue.reason(entry.thrown()) : null);
         }
         finder.clientText.accept(entry, from, burst);
-    }
-
-    /** The exception is then about a value that somebody asked for, and says nothing about the node's own settings. */
-    private static boolean isRefusedRequest(Match message) {
-        return message != null && message.known().id().equals("SETTING_REQUEST_REFUSED");
     }
 
     /** Kafka warns of a timestamp that is ahead by a millisecond. That delays retention by as much, and blocks nothing. */

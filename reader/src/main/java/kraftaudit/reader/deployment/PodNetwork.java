@@ -1,0 +1,131 @@
+package kraftaudit.reader.deployment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kraftaudit.reader.settings.Network;
+import kraftaudit.replay.state.Kind;
+
+/**
+ * The names that Kubernetes gives Services and pods, as the pods of one workload see them.
+ *
+ * @param around the objects that are applied together with the workload
+ */
+record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
+    private static final Pattern QUALIFIED = Pattern.compile("(.+)\\.([^.]+)\\.svc(\\..*)?");
+
+    static JsonNode pod(JsonNode workload) {
+        return workload.path("spec").has("template") ? workload.path("spec").get("template") : workload;
+    }
+
+    private static String name(JsonNode object) {
+        return object.at("/metadata/name").asText();
+    }
+
+    private static boolean is(String kind, JsonNode object) {
+        return object.path("kind").asText().equals(kind);
+    }
+
+    @Override
+    public Destination find(String host, int port) {
+        String namespace = workload.at("/metadata/namespace").asText();
+        Matcher qualified = QUALIFIED.matcher(host);
+        if (qualified.matches() && !namespace.isEmpty() && !qualified.group(2).equals(namespace)) {
+            return new Destination(Kind.UNLISTED, port);
+        }
+        String local = qualified.matches() ? qualified.group(1) : host.replaceFirst("\\." + Pattern.quote(namespace) + "$", "");
+        String[] labels = local.split("\\.", -1);
+        if (labels.length == 2) {
+            return new Destination(ofPod(labels[0], labels[1]), port);
+        }
+        if (labels.length > 2 || !local.matches("[\\w-]+")) {
+            return new Destination(Kind.UNKNOWN, port);
+        }
+        if (local.equals(host) && isOwnHostName(host)) {
+            return new Destination(Kind.OWN, port);
+        }
+        List<JsonNode> services = services(local);
+        if (services.size() == 1) {
+            return through(services.get(0), port);
+        }
+        boolean isUnlisted = services.isEmpty() && around.stream().anyMatch(object -> is("Service", object));
+        return new Destination(isUnlisted ? Kind.UNLISTED : Kind.UNKNOWN, port);
+    }
+
+    private List<JsonNode> services(String name) {
+        return around.stream().filter(object -> is("Service", object) && name(object).equals(name)).toList();
+    }
+
+    private boolean isOwnHostName(String host) {
+        if (is("StatefulSet", workload)) {
+            return isNumbered(host);
+        }
+        return host.equals(pod(workload).at("/spec/hostname").asText(is("Pod", workload) ? name(workload) : ""));
+    }
+
+    private boolean isNumbered(String pod) {
+        return pod.matches(Pattern.quote(name(workload)) + "-[0-9]{1,9}");
+    }
+
+    /** A pod of a StatefulSet is called NAME-NUMBER.SERVICE, after the Service in serviceName. */
+    private Kind ofPod(String pod, String service) {
+        boolean isOwnService = service.equals(workload.at("/spec/serviceName").asText());
+        if (!isNumbered(pod)) {
+            boolean isOfAnother = around.stream().anyMatch(other -> !is("Service", other) && !other.equals(workload)
+                && pod.startsWith(name(other)) && pod(other).at("/spec/containers").isArray());
+            return isOwnService && !isOfAnother && !pod.equals(service) ? Kind.UNLISTED : Kind.UNKNOWN;
+        }
+        if (!is("StatefulSet", workload)) {
+            return pod(workload).path("spec").has("subdomain") ? Kind.UNKNOWN : Kind.UNLISTED;
+        }
+        int index = Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1)) - workload.at("/spec/ordinals/start").asInt(0);
+        int replicas = workload.path("spec").has("replicas") ? workload.at("/spec/replicas").asInt(0) : 1;
+        if (!isOwnService || replicas > 0 && index >= replicas) {
+            return Kind.NO_POD;
+        }
+        // A pod finds its own name in /etc/hosts.
+        List<JsonNode> services = services(service);
+        if (replicas == 1 || services.stream().anyMatch(one -> selects(one, workload))) {
+            return Kind.OWN;
+        }
+        if (services.isEmpty()) {
+            return around.stream().anyMatch(object -> is("Service", object)) ? Kind.UNLISTED : Kind.OWN;
+        }
+        return services.get(0).at("/spec/selector").isEmpty() ? Kind.UNKNOWN : Kind.EMPTY_SERVICE;
+    }
+
+    private static boolean selects(JsonNode service, JsonNode workload) {
+        JsonNode labels = pod(workload).at("/metadata/labels");
+        JsonNode selector = service.at("/spec/selector");
+        return !selector.isEmpty() && selector.propertyStream().allMatch(label -> label.getKey().contains("kubernetes.io/pod-")
+            || labels.path(label.getKey()).equals(label.getValue()));
+    }
+
+    private Destination through(JsonNode service, int port) {
+        if (service.at("/spec/selector").isEmpty()) {
+            return new Destination(Kind.UNKNOWN, port);
+        }
+        boolean isOwn = selects(service, workload);
+        if (!isOwn && around.stream().noneMatch(other -> !is("Service", other) && selects(service, other))) {
+            // Its pods can be in a file that is not here, unless it is named after these.
+            return new Destination(name(service).equals(name(workload)) ? Kind.EMPTY_SERVICE : Kind.UNKNOWN, port);
+        }
+        if (service.at("/spec/clusterIP").asText().equals("None")) {
+            return new Destination(isOwn ? Kind.OWN : Kind.OTHER, port);
+        }
+        for (JsonNode entry : service.at("/spec/ports")) {
+            int offered = entry.path("port").asInt(0);
+            if (offered == port || offered == 0 || port == 0) {
+                return new Destination(isOwn ? Kind.OWN_SERVICE : Kind.OTHER, offered == port ? target(entry) : 0);
+            }
+        }
+        return new Destination(Kind.CLOSED_PORT, port);
+    }
+
+    private int target(JsonNode entry) {
+        JsonNode target = entry.hasNonNull("targetPort") ? entry.get("targetPort") : entry.path("port");
+        return pod(workload).findParents("containerPort").stream().filter(port -> port.path("name").equals(target)).findFirst()
+            .map(port -> port.get("containerPort")).orElse(target).asInt(0);
+    }
+}

@@ -1,0 +1,45 @@
+package kraftaudit.reader.settings;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What surrounds a container.
+ *
+ * @param scope     the same for containers that run together: a Compose file, or a folder of manifests
+ * @param published the container's port for each port that Compose publishes on the host
+ * @param contested those ports of the host that another service publishes too
+ */
+public record Site(String scope, Network network, List<Volume> volumes, Map<Integer, Integer> published, Set<Integer> contested) {
+    public static final Site UNKNOWN = new Site("", Network.UNKNOWN, List.of(), Map.of(), Set.of());
+
+    /**
+     * Storage that is mounted into the container.
+     *
+     * @param source the same for containers that get the same storage; empty if it is the container's own, or unknown
+     */
+    public record Volume(String target, Optional<String> source, boolean readOnly) {
+        public Volume {
+            target = target.replaceFirst("/$", "");
+        }
+    }
+
+    public boolean hasKnownNetwork() {
+        return network != Network.UNKNOWN;
+    }
+
+    /** The innermost volume that holds a directory. */
+    public Optional<Volume> volumeOf(String directory) {
+        return volumes.stream().filter(volume -> (directory + "/").startsWith(volume.target() + "/"))
+            .max(Comparator.comparingInt(volume -> volume.target().length()));
+    }
+
+    /** Where a directory is stored, if another container could mount the same place. It is only compared, and never shown. */
+    public Optional<String> storageOf(String directory) {
+        return volumeOf(directory)
+            .flatMap(volume -> volume.source().map(source -> source + directory.substring(volume.target().length())));
+    }
+}
