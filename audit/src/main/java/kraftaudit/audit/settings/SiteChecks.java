@@ -1,7 +1,9 @@
 package kraftaudit.audit.settings;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
@@ -44,9 +46,10 @@ final class SiteChecks {
     }
 
     private static void hostPorts(Values values) throws Stop {
-        for (int port : site(values).contested().stream().sorted().toList()) {
-            UseChecks.require(false, "ports", "another service also publishes port " + port + " of the host, and only the first "
-                + "to start gets it");
+        Optional<Integer> port = site(values).contested().stream().min(Integer::compare);
+        if (port.isPresent()) {
+            throw Values.refusal(Refusal.Kind.UNUSABLE, "ports", "another service also publishes port " + port.get()
+                + " of the host, and only the first to start gets it");
         }
     }
 
@@ -68,12 +71,18 @@ final class SiteChecks {
         }
     }
 
-    /** A broker tries a handshake with itself on the inter-broker listener. */
+    /** A broker tries a handshake with itself on the inter-broker listener, and has to reach a controller. */
     private static void keyStore(Values values) throws Stop {
-        if (lacks(values, Launch.Credential.KEY_STORE) && values.isBroker()) {
-            String name = Listener.betweenBrokers(values);
+        if (!lacks(values, Launch.Credential.KEY_STORE) || !values.isBroker()) {
+            return;
+        }
+        List<String> needed = new ArrayList<>(List.of(Listener.betweenBrokers(values)));
+        if (values.isController() && values.settings().voterIds().size() == 1) {
+            Listener.controllerNames(values).stream().limit(1).forEach(needed::add);
+        }
+        for (String name : needed) {
             UseChecks.require(!Listener.protocols(values).getOrDefault(name, "").endsWith("SSL"), "ssl.keystore.location",
-                "its inter-broker listener " + Values.shown(name) + " uses TLS, but it has no key store");
+                "its listener " + Values.shown(name) + " uses TLS, but it has no key store");
         }
     }
 }

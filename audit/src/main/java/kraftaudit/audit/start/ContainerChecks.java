@@ -65,6 +65,7 @@ final class ContainerChecks {
             if (node.acceptance().refusals().isEmpty()) {
                 checks.controllers();
                 checks.advertised();
+                checks.certificates();
                 checks.storage();
                 checks.replicas();
             }
@@ -96,7 +97,7 @@ final class ContainerChecks {
     }
 
     private static String name(NodeSettings node) {
-        return hasId(node) ? "node " + node.id() : "the node in " + launch(node).name();
+        return hasId(node) ? "node " + node.id() : "the node " + launch(node).name();
     }
 
     private static boolean isLoopback(String host) {
@@ -118,7 +119,8 @@ final class ContainerChecks {
 
     /** The file does not show whether such a name resolves. */
     private void unlisted(String what) {
-        add("N09", Effect.NOTE, what + ", a name that no container or Service here has", "Check that it resolves.");
+        add("N09", Effect.NOTE, what + ", but no container or Service of its deployment has that name",
+            "Check that the name resolves.");
     }
 
     private void controllers() {
@@ -136,10 +138,18 @@ final class ContainerChecks {
             Optional<String> fault = faultOfController(id, host, port);
             if (fault.isPresent()) {
                 add("N09", Effect.BROKEN, looks + ", " + fault.get(), "Make " + key + " and the controller's address agree.");
+            } else if (isUnlisted(host, port) && isCutOff()) {
+                add("N09", Effect.BROKEN, looks + ", but no container has that name", "Add that container, or correct " + key + ".");
             } else if (isUnlisted(host, port)) {
                 unlisted(looks);
             }
         }
+    }
+
+    /** Whether a controller outside of its Compose file could not connect to it. */
+    private boolean isCutOff() {
+        return site.closed() && !node.controllerPorts().isEmpty()
+            && Collections.disjoint(site.published().values(), node.controllerPorts());
     }
 
     private boolean isUnlisted(String host, int port) {
@@ -264,6 +274,14 @@ final class ContainerChecks {
             .filter(any -> destination.kind() == Network.Kind.UNLISTED && isUnreachable);
     }
 
+    private void certificates() {
+        if (launch(node).lacking().contains(Launch.Credential.KEY_STORE) && node.given().isBroker()) {
+            node.advertisedNames().orElse(List.of()).stream().filter(name -> node.protocol(name).orElse("").endsWith("SSL"))
+                .forEach(name -> add(ConnectionChecks.RULE, Effect.AT_RISK, "has no key store, so nobody can connect to its TLS "
+                    + "listener " + name, "Set ssl.keystore.location."));
+        }
+    }
+
     private static List<String> storage(NodeSettings node) {
         return node.directories().stream().flatMap(directory -> site(node).storageOf(directory).stream()).toList();
     }
@@ -276,12 +294,19 @@ final class ContainerChecks {
 
     /** {@link WorkChecks} counts the brokers by their ids. Here, a script gives each replica its id. */
     private void replicas() {
-        boolean isWholeCluster = together.size() == 1 && node.given().isBroker() && node.given().isController()
-            && node.given().list(QuorumChecks.VOTERS).size() == launch(node).replicas();
+        if (hasId(node) || !node.given().isController()) {
+            return;
+        }
+        int replicas = launch(node).replicas();
+        int voters = node.given().list(QuorumChecks.VOTERS).size();
         long factor = node.number(OFFSETS_FACTOR).orElse(0L);
-        if (!hasId(node) && isWholeCluster && factor > peers()) {
-            add(WorkChecks.RULE, Effect.AT_RISK, "has " + English.count(peers(), "replica") + ", so no consumer group can work: "
-                + "__consumer_offsets needs " + factor + " brokers", "Add brokers, or set " + OFFSETS_FACTOR + "=" + peers() + ".");
+        boolean isWholeCluster = together.size() == 1 && node.given().isBroker() && voters == replicas;
+        if (voters > 0 && voters < replicas) {
+            add("N02", Effect.BROKEN, "runs as " + replicas + " controllers, but " + QuorumChecks.VOTERS + " lists only " + voters,
+                "List every controller there.");
+        } else if (isWholeCluster && factor > replicas) {
+            add(WorkChecks.RULE, Effect.AT_RISK, "runs as " + English.count(replicas, "broker") + ", so no consumer group can "
+                + "work: __consumer_offsets needs " + factor, "Add brokers, or set " + OFFSETS_FACTOR + "=" + replicas + ".");
         }
     }
 }

@@ -157,8 +157,8 @@ final class WorkChecks {
         List<NodeSettings> asking = where(settings.brokers(),
             node -> node.given().has(key) && node.number(key).orElse(0L) > brokers);
         boolean refuses = asking.stream().anyMatch(node -> !node.releases().possibly(Behaviour.CAPS_MIN_ISR));
-        add(refuses ? Effect.AT_RISK : Effect.NOTE, asking, key + " asks for more brokers, and " + brokersWords()
-            + "; before Kafka " + Behaviour.CAPS_MIN_ISR.first() + ", writes with acks=all then fail",
+        add(refuses ? Effect.AT_RISK : Effect.NOTE, asking, "the value of " + key + " asks for more brokers, and "
+            + brokersWords() + "; before Kafka " + Behaviour.CAPS_MIN_ISR.first() + ", writes with acks=all then fail",
             "Add brokers, or set " + key + "=" + brokers + " and restart.");
     }
 

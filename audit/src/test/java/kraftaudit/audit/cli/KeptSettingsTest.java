@@ -30,7 +30,7 @@ class KeptSettingsTest {
     private static final Map<String, String> MISTAKES = new TreeMap<>(Map.of("num.io.threads=4", STARTS,
         "inter.broker.listener.name=NOPE", REFUSED, "controller.listener.names", REFUSED, "log.retention.hours=7d", REFUSED,
         "listener.security.protocol.map", REFUSED, "advertised.listeners=INSIDE://0.0.0.0:9092", REFUSED, "node.id=9", REFUSED,
-        "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093,4@k4:9093", IMPAIRED,
+        "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093,4@k4.example.org:9093", IMPAIRED,
         "offsets.topic.replication.factor=4", IMPAIRED,
         "listener.security.protocol.map=INSIDE:PLAINTEXT,QUORUM:SSL", IMPAIRED));
     private static final String NODE = """
@@ -60,6 +60,7 @@ class KeptSettingsTest {
             - {name: CLUSTER_ID, valueFrom: {secretKeyRef: {name: s, key: id}}}
             - {name: KAFKA_PROCESS_ROLES, value: broker}
             - {name: KAFKA_NODE_ID, valueFrom: {fieldRef: {fieldPath: index}}}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: KAFKA_ADVERTISED_LISTENERS, value: 'PLAINTEXT://$(POD_IP):9092'}
             - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: CONTROLLER}
             - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '100@c:9093'}

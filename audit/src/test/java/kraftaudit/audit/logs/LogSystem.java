@@ -3,6 +3,7 @@ package kraftaudit.audit.logs;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 /** What log systems, terminals and mail programs make of a log. A seed chooses names, columns, widths and the order. */
 public enum LogSystem {
     PREFIX, TIME_AND_TAB, PREFIX_OF_ENTRIES, JSON_LINES, JSON_DOCUMENT, CSV, FOLDED, WORD_WRAPPED, COLOURS, NEWEST_FIRST,
-    DAY_FIRST, CARRIAGE_RETURNS, ZEROS_FIRST;
+    DAY_FIRST, CARRIAGE_RETURNS, ZEROS_FIRST, LOGFMT, JSON_ROWS, HTML;
 
     private static final List<String> PREFIXES = List.of("kafka-0 kafka ", "1798233918125 ip-10-0-0-7 | ", "<134>app/broker: ",
         "logs/server.log:", "[prod] [kafka-2]  ", "2026-12-25T21:25:18.125Z INFO shipper ");
@@ -41,6 +42,10 @@ public enum LogSystem {
             case DAY_FIRST -> log.replaceAll("(?m)^\\[(....)-(..)-(..) ", "[$3.$2.$1 ");
             case CARRIAGE_RETURNS -> log.replace('\n', '\r');
             case ZEROS_FIRST -> "\0".repeat(random.nextInt(400_000)) + log;
+            case LOGFMT -> each(ordered, text -> "ts=2026-12-25T21:25:18.125Z host=k1 " + field + "=" + new TextNode(text) + " a=b");
+            case JSON_ROWS -> rows(ordered);
+            case HTML -> "<html><style>td {}</style><table>" + each(ordered, text -> "<tr><td><span>"
+                + text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&#x27;") + "</span></td></tr>") + "</table></html>";
         };
     }
 
@@ -65,6 +70,15 @@ public enum LogSystem {
         ArrayNode events = document.putArray("events");
         records.forEach(text -> events.add(object(field, text)));
         return pretty ? document.toPrettyString() : document.toString();
+    }
+
+    private static String rows(List<String> records) {
+        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        ObjectNode stream = document.putObject("data").putArray("result").addObject();
+        stream.putObject("stream").put("pod", "kafka-0");
+        ArrayNode values = stream.putArray("values");
+        records.forEach(text -> values.addArray().add("1798233918125000000").add(text));
+        return document.toString();
     }
 
     private static String csv(List<String> records, String field, Random random) {

@@ -33,8 +33,7 @@ final class ComposeFile {
     }
 
     List<Container> containers(JsonNode document) {
-        JsonNode services = document.path("services");
-        return services.propertyStream().map(service -> container(service.getKey(), services)).toList();
+        return document.path("services").propertyStream().map(service -> container(service.getKey(), document)).toList();
     }
 
     /** The text of the file that Compose lays over this one. */
@@ -42,7 +41,8 @@ final class ComposeFile {
         return Optional.of(name.replaceFirst("\\.ya?ml$", ".override$0")).filter(other -> !other.equals(name)).map(texts::get);
     }
 
-    private Container container(String service, JsonNode services) {
+    private Container container(String service, JsonNode document) {
+        JsonNode services = document.path("services");
         JsonNode spec = services.get(service);
         Map<String, String> variables = new HashMap<>();
         List<String> files = new ArrayList<>();
@@ -70,7 +70,7 @@ final class ComposeFile {
         Network network = ComposeNetwork.of(service, services);
         Set<String> hosts = network == Network.UNKNOWN ? Set.of() : ComposeNetwork.names(service, spec);
         // Another file can add names, networks, ports and volumes.
-        Site site = name.contains(".override.") || override().isPresent() ? Site.UNKNOWN : site(spec, services, network);
+        Site site = name.contains(".override.") || override().isPresent() ? Site.UNKNOWN : site(spec, document, network);
         return new Container(service, image, variables, Documents.words(spec.path("entrypoint"), spec.path("command")), mount,
             hasUnseen, files, hosts, Math.max(1, spec.path("deploy").path("replicas").asInt(1)), site);
     }
@@ -120,18 +120,20 @@ final class ComposeFile {
     }
 
     /** Services of different profiles need not run together, and a swarm spreads its services over several hosts. */
-    private Site site(JsonNode spec, JsonNode services, Network network) {
+    private Site site(JsonNode spec, JsonNode document, Network network) {
         List<Port> ports = ports(spec);
         boolean isPlaced = spec.path("deploy").has("placement");
-        List<Port> ofOthers = services.valueStream().filter(other -> other != spec && !isPlaced)
+        List<Port> ofOthers = document.path("services").valueStream().filter(other -> other != spec && !isPlaced)
             .filter(other -> !other.has("profiles") || other.get("profiles").equals(spec.path("profiles")))
             .flatMap(other -> ports(other).stream()).toList();
         Set<Integer> contested = ports.stream().filter(port -> ofOthers.stream().anyMatch(port::collidesWith)).map(Port::outside)
             .collect(Collectors.toSet());
         List<Site.Volume> volumes = isPlaced ? List.of()
             : Documents.elements(spec.path("volumes")).stream().map(volume -> volume(volume, spec.path("profiles"))).toList();
+        boolean isOpen = document.has("include") || spec.has("external_links")
+            || document.path("networks").valueStream().anyMatch(shared -> shared.has("external") || shared.has("name"));
         return new Site(name, network, volumes,
-            ports.stream().collect(Collectors.toMap(Port::outside, Port::inside, (first, second) -> first)), contested);
+            ports.stream().collect(Collectors.toMap(Port::outside, Port::inside, (first, second) -> first)), contested, !isOpen);
     }
 
     private static List<Port> ports(JsonNode spec) {

@@ -78,6 +78,11 @@ final class Manifests {
             boolean hasUnseen = addWholeMaps(workload, each, variables, sources);
             Documents.elements(each.path("env")).forEach(variable -> variables.put(variable.path("name").asText(),
                 value(workload, variable, variables, sources)));
+            boolean hasOwnScript = each.has("command") || each.has("args")
+                || ImageName.of(each.path("image").asText("its own"), Map.of()).image() == Launch.Image.OTHER;
+            if (!hasOwnScript && !hasUnseen) {
+                variables.putAll(unusable(workload, each));
+            }
             Container.Mount mount = mount(workload, pod, each, sources);
             Container container = new Container(workload.name(), each.path("image").asText("its own"), variables,
                 Documents.words(each.path("command"), each.path("args")), mount, hasUnseen,
@@ -89,6 +94,30 @@ final class Manifests {
             }
         }
         return nodes;
+    }
+
+    /**
+     * Values that Kubernetes fills in otherwise than people expect. A pod's name is not a number, and $(NAME) stays as it is
+     * unless NAME is defined before it.
+     */
+    private static Map<String, String> unusable(Resource workload, JsonNode container) {
+        List<JsonNode> env = Documents.elements(container.path("env"));
+        List<String> names = env.stream().map(variable -> variable.path("name").asText()).toList();
+        Map<String, String> values = new HashMap<>();
+        for (int i = 0; i < env.size(); i++) {
+            List<String> earlier = names.subList(0, i);
+            String written = env.get(i).path("value").asText("");
+            boolean isPodName = env.get(i).at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
+            boolean isUnresolved = !container.has("envFrom") && REFERENCE.matcher(written).results().map(name -> name.group(1))
+                .anyMatch(name -> !earlier.contains(name) && (names.contains(name) || name.matches("HOSTNAME|(MY_)?POD_.*")));
+            values.remove(names.get(i));
+            if (isPodName && names.get(i).matches("KAFKA_(CFG_)?NODE_ID")) {
+                values.put(names.get(i), workload.name() + "-0");
+            } else if (isUnresolved && names.get(i).endsWith("LISTENERS")) {
+                values.put(names.get(i), written);
+            }
+        }
+        return values;
     }
 
     /** Two workloads of one name are alternatives, and then only what is in the same file belongs to each. */
@@ -103,7 +132,7 @@ final class Manifests {
             .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
                 mount.path("readOnly").asBoolean())).toList();
         return new Site(hasAlternative ? workload.file() : workload.folder() + ".",
-            hasOtherNames ? Network.UNKNOWN : new PodNetwork(workload.tree(), around), volumes, Map.of(), Set.of());
+            hasOtherNames ? Network.UNKNOWN : new PodNetwork(workload.tree(), around), volumes, Map.of(), Set.of(), false);
     }
 
     private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {

@@ -99,7 +99,7 @@ final class StartScript {
         Launch launch = new Launch(container.name(), name.image(), name.release(), whole, container.files(), container.hosts(),
             container.replicas(), whole ? clusterId() : Optional.empty(), showsAll ? obstacles() : List.of(),
             container.site(), whole && !container.mount().exists() ? lacking() : Set.of(),
-            showsAll && !ignoresVariables ? ignored() : List.of());
+            ignoresVariables ? List.of() : ignored());
         return new Described(usesFile ? container.mount().text().orElse("") : "", settings, launch);
     }
 
@@ -175,7 +175,7 @@ final class StartScript {
     private Optional<String> clusterId() {
         Optional<String> given = clusterIdVariable().map(variables::get);
         if (given.isPresent()) {
-            return given.filter(id -> id.matches("[\\w-]{1,64}"));
+            return given.map(id -> id.replaceFirst("==$", "")).filter(id -> id.matches("[\\w-]{1,64}"));
         }
         return switch (name.image()) {
             case APACHE -> Optional.of(APACHE_CLUSTER_ID);

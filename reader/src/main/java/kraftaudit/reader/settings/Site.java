@@ -12,9 +12,11 @@ import java.util.Set;
  * @param scope     the same for containers that run together: a Compose file, or a folder of manifests
  * @param published the container's port for each port that Compose publishes on the host
  * @param contested those ports of the host that another service publishes too
+ * @param closed    whether no container of another file can join its networks
  */
-public record Site(String scope, Network network, List<Volume> volumes, Map<Integer, Integer> published, Set<Integer> contested) {
-    public static final Site UNKNOWN = new Site("", Network.UNKNOWN, List.of(), Map.of(), Set.of());
+public record Site(String scope, Network network, List<Volume> volumes, Map<Integer, Integer> published, Set<Integer> contested,
+    boolean closed) {
+    public static final Site UNKNOWN = new Site("", Network.UNKNOWN, List.of(), Map.of(), Set.of(), false);
 
     /**
      * Storage that is mounted into the container.

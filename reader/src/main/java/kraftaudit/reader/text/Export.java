@@ -31,7 +31,8 @@ final class Export {
     static Optional<Export> of(byte[] sample) throws IOException {
         List<Line> raw = lines(Export::raw, sample);
         // A JSON document can be a single line.
-        Optional<Unpacking> special = raw.size() == 1 || hasEntriesInside(raw) ? ofRecords(raw, sample) : Optional.empty();
+        boolean mayHaveRecords = raw.size() == 1 || hasEntriesInside(raw) || raw.stream().limit(2).anyMatch(Export::hasTag);
+        Optional<Unpacking> special = mayHaveRecords ? ofRecords(raw, sample) : Optional.empty();
         if (special.isEmpty()) {
             special = ofLines(raw, sample);
         }
@@ -40,9 +41,16 @@ final class Export {
         return special.isPresent() || newestFirst ? Optional.of(new Export(unpacking, newestFirst)) : Optional.empty();
     }
 
+    private static boolean hasTag(Line line) {
+        return line.text().stripLeading().startsWith("<");
+    }
+
     private static Optional<Unpacking> ofRecords(List<Line> raw, byte[] sample) throws IOException {
         StringWriter text = new StringWriter();
         Lines.reader(new ByteArrayInputStream(sample)).transferTo(text);
+        if (PageRecords.isLog(text.toString())) {
+            return Optional.of(in -> new PageRecords(Lines.reader(in)));
+        }
         Optional<String> field = JsonRecords.field(new StringReader(text.toString()));
         if (field.isPresent()) {
             return Optional.of(in -> new JsonRecords(Lines.reader(in), field.get()));

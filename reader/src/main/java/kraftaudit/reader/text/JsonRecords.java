@@ -34,7 +34,7 @@ final class JsonRecords extends Records {
     static Optional<String> field(Reader sample) {
         try (JsonParser parser = new JsonFactory().createParser(sample)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.VALUE_STRING && beginsEntry(parser.getText())) {
+                if (token == JsonToken.VALUE_STRING && !parser.getParsingContext().inRoot() && beginsEntry(parser.getText())) {
                     return Optional.of(place(parser.getParsingContext()));
                 }
             }

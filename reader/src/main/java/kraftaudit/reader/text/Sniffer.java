@@ -32,7 +32,6 @@ public final class Sniffer {
     private static final Pattern OF_ENTRY =
         Pattern.compile("\\((org\\.apache\\.)?kafka\\.[\\w.$]{1,200}\\)|\\[\\w{1,40} id=[0-9]");
     private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype|html|!--)");
-    private static final Pattern MARKUP = Pattern.compile("(?i)<(style|script)\\b[^<]*+|<[^<>]*+>");
     private static final Pattern DMESG =
         Pattern.compile("\\[ *[0-9]+\\.[0-9]{6}\\] |\\[\\w{3} \\w{3} [ 0-9]{2} [0-9:]{8} [0-9]{4}\\] ");
 
@@ -54,18 +53,13 @@ public final class Sniffer {
         return judge(in) == Verdict.TEXT_LOG;
     }
 
-    /** Whether a web page is an export of a node's log. Documentation only quotes one here and there. */
+    /** Whether a web page is an export of a node's log. */
     public static boolean isExportedPage(InputStream in) throws IOException {
-        return isLogInMarkup(text(in.readNBytes(SECOND_LOOK)));
+        return isExportedPage(text(in.readNBytes(SECOND_LOOK)));
     }
 
-    private static boolean isLogInMarkup(String page) {
-        List<String> texts = MARKUP.splitAsStream(page).filter(text -> !text.isBlank()).toList();
-        long ofLog = texts.stream().flatMap(String::lines).map(line -> Line.raw(0, line))
-            .filter(line -> line.stamp().isKnown() || line.isFrame() || line.text().startsWith("\t") && line.text().contains(" = "))
-            .mapToLong(line -> line.text().length()).sum();
-        return ofLog * 3 > texts.stream().mapToLong(String::length).sum() && OF_NODE.matcher(page).find()
-            && OF_ENTRY.matcher(page).find();
+    private static boolean isExportedPage(String text) throws IOException {
+        return OF_NODE.matcher(text).find() && PageRecords.isLog(text);
     }
 
     public static Verdict judge(InputStream in) throws IOException {
@@ -111,7 +105,7 @@ public final class Sniffer {
     private static Verdict judge(byte[] head) throws IOException {
         String text = text(head);
         if (WEB_PAGE.matcher(text).lookingAt()) {
-            return isLogInMarkup(text) ? Verdict.TEXT_LOG : Verdict.SOMETHING_ELSE;
+            return isExportedPage(text) ? Verdict.TEXT_LOG : Verdict.SOMETHING_ELSE;
         }
         List<Entry> entries = new ArrayList<>();
         EntryReader.Tally tally = EntryReader.read(new ByteArrayInputStream(head), entries::add);

@@ -296,6 +296,8 @@ public final class LogWords {
         for (TextLogs.FileRead file : files) {
             if (file.failure().isPresent() || file.overLimit() > 0) {
                 phrases.add("part of " + file.name());
+            } else if (file.hasMuchUnread() && file.lines() == 1) {
+                phrases.add(file.name() + ", whose only line was not understood");
             } else if (file.hasMuchUnread()) {
                 phrases.add(String.format(Locale.ROOT, "%,d of the %,d lines of %s, which were not understood",
                     file.notUnderstood(), file.lines(), file.name()));
