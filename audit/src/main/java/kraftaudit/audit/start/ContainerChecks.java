@@ -64,6 +64,7 @@ final class ContainerChecks {
             ContainerChecks checks = new ContainerChecks(node, containers);
             if (node.acceptance().refusals().isEmpty()) {
                 checks.controllers();
+                checks.site.gate().ifPresent(checks::readiness);
                 checks.advertised();
                 checks.certificates();
                 checks.storage();
@@ -139,7 +140,8 @@ final class ContainerChecks {
             if (fault.isPresent()) {
                 add("N09", Effect.BROKEN, looks + ", " + fault.get(), "Make " + key + " and the controller's address agree.");
             } else if (isUnlisted(host, port) && isCutOff()) {
-                add("N09", Effect.BROKEN, looks + ", but no container has that name", "Add that container, or correct " + key + ".");
+                add("N09", Effect.BROKEN, looks + ", but no container has that name", "Add that container, or correct " + key
+                    + ".");
             } else if (isUnlisted(host, port)) {
                 unlisted(looks);
             }
@@ -197,6 +199,29 @@ final class ContainerChecks {
     private static Optional<String> faultOfInterface(Endpoint bound, String host) {
         return Optional.of("but that listener is bound to " + bound.host() + " only")
             .filter(any -> isLoopback(bound.host()) && !isLoopback(host));
+    }
+
+    /** A broker only opens its ports once the quorum has a leader. A single pod finds its own name without a Service. */
+    private void readiness(Site.Gate gate) {
+        boolean probesBroker = node.given().isController() && !node.controllerPorts().contains(gate.port())
+            && node.bound().stream().anyMatch(bound -> bound.port() == gate.port());
+        List<String> hosts = node.given().list(QuorumChecks.VOTERS).stream().map(CONTROLLER::matcher).filter(Matcher::matches)
+            .map(parts -> parts.group(2)).toList();
+        if (!probesBroker || hosts.isEmpty()) {
+            return;
+        }
+        boolean areReplicas = hosts.size() > 1 && hosts.size() == launch(node).replicas();
+        boolean needsService = hosts.stream().map(host -> host.split("\\.", -1))
+            .allMatch(labels -> gate.services().contains(labels[areReplicas && labels.length > 1 ? 1 : 0]));
+        String waits = "is only ready once it has a quorum, but ";
+        if (areReplicas && gate.nextPod()) {
+            add("N09", Effect.BROKEN, waits + "the StatefulSet starts the other voters only when it is ready",
+                "Set podManagementPolicy: Parallel.");
+        }
+        if (needsService) {
+            add("N09", Effect.BROKEN, waits + "the Service of the voters only leads to pods that are ready",
+                "Set publishNotReadyAddresses: true on that Service.");
+        }
     }
 
     private void advertised() {
@@ -302,7 +327,8 @@ final class ContainerChecks {
         long factor = node.number(OFFSETS_FACTOR).orElse(0L);
         boolean isWholeCluster = together.size() == 1 && node.given().isBroker() && voters == replicas;
         if (voters > 0 && voters < replicas) {
-            add("N02", Effect.BROKEN, "runs as " + replicas + " controllers, but " + QuorumChecks.VOTERS + " lists only " + voters,
+            add("N02", Effect.BROKEN, "runs as " + replicas + " controllers, but " + QuorumChecks.VOTERS + " lists only "
+                + voters,
                 "List every controller there.");
         } else if (isWholeCluster && factor > replicas) {
             add(WorkChecks.RULE, Effect.AT_RISK, "runs as " + English.count(replicas, "broker") + ", so no consumer group can "

@@ -113,10 +113,22 @@ class DeploymentMistakesTest {
         "None, selector: {app: k} | None, selector: {app: x} | selector of that Service does not match",
         "targetPort: clients | targetPort: 9099 | arrives at port 9099", "front.prod | front.test | Check that the name resolves",
         "PLAINTEXT://:9092 | PLAINTEXT://front:9092 | cannot bind", "value: '2' | value: '3' | __consumer_offsets needs 3",
-        "front.prod.svc | localhost | where that means their own container", "fieldPath: index | fieldPath: metadata.name | node.id",
+        "front.prod.svc | localhost | where that means their own container",
+            "fieldPath: index | fieldPath: metadata.name | node.id",
         "front.prod.svc | $(ADDRESS) | must have the form NAME://host:port", "front.prod.svc | $(OF_A_TOOL) | " + UNKNOWN})
     void inKubernetes(String sound, String changed, String words) throws IOException {
         check(MANIFESTS, sound, changed, words);
+    }
+
+    /** BrokerServer waits for the metadata before it lets its acceptors open their ports. */
+    @Test
+    void aReadinessProbeCanKeepTheQuorumFromForming() throws IOException {
+        String probed = MANIFESTS.replace("        env:", "        readinessProbe: {tcpSocket: {port: clients}}\n        env:");
+        String parallel = probed.replace("  replicas:", "  podManagementPolicy: Parallel\n  replicas:");
+        assertTrue(said(probed).contains("Set podManagementPolicy: Parallel"));
+        assertTrue(said(parallel).contains("Set publishNotReadyAddresses"));
+        check(parallel, "None,", "None, publishNotReadyAddresses: true,", UNKNOWN);
+        check(probed, "{port: clients}", "{port: 9093}", UNKNOWN);
     }
 
     /** StorageTool of 3.6 calls Uuid.fromString, and that of 3.7 takes the text as it is. */

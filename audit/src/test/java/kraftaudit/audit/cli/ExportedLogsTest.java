@@ -152,11 +152,27 @@ class ExportedLogsTest {
         "controller.quorum.voters must contain a parseable set of controllers. | where the controllers are"})
     void explainAndLogsAgreeOnAPaste(String paste, String words) {
         assertTrue(Ran.run("explain", paste).flat().contains(words));
+        Ran logs = withInput(paste, "logs");
+        assertTrue(logs.flat().contains(words), logs.out() + logs.err());
+        assertEquals(Ran.run("explain", paste).out(), withInput(paste, "explain").out());
+    }
+
+    @Test
+    void aPasteWithoutTimesIsOnlyExplained() {
+        String paste = """
+            ERROR Error while appending records to a-0 in dir /d (kafka.server.LogDirFailureChannel)
+            java.io.IOException: No space left on device
+            \tat kafka.log.LocalLog.append(LocalLog.scala:1)
+            \tat kafka.log.UnifiedLog.append(UnifiedLog.scala:1)
+            """;
+        assertEquals(Ran.run("explain", paste).out(), withInput(paste, "logs").out());
+    }
+
+    private static Ran withInput(String text, String command) {
         InputStream before = System.in;
-        System.setIn(new ByteArrayInputStream(paste.getBytes(StandardCharsets.UTF_8)));
+        System.setIn(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         try {
-            Ran ran = Ran.run("logs", "-");
-            assertTrue(ran.flat().contains(words), ran.out() + ran.err());
+            return Ran.run(command, "-");
         } finally {
             System.setIn(before);
         }

@@ -42,10 +42,12 @@ public enum LogSystem {
             case DAY_FIRST -> log.replaceAll("(?m)^\\[(....)-(..)-(..) ", "[$3.$2.$1 ");
             case CARRIAGE_RETURNS -> log.replace('\n', '\r');
             case ZEROS_FIRST -> "\0".repeat(random.nextInt(400_000)) + log;
-            case LOGFMT -> each(ordered, text -> "ts=2026-12-25T21:25:18.125Z host=k1 " + field + "=" + new TextNode(text) + " a=b");
+            case LOGFMT -> each(ordered, text -> "ts=2026-12-25T21:25:18.125Z host=k1 " + field + "=" + new TextNode(text)
+                + " a=b");
             case JSON_ROWS -> rows(ordered);
             case HTML -> "<html><style>td {}</style><table>" + each(ordered, text -> "<tr><td><span>"
-                + text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&#x27;") + "</span></td></tr>") + "</table></html>";
+                + text.replace("&", "&amp;").replace("<", "&lt;").replace("'", "&#x27;") + "</span></td></tr>")
+                + "</table></html>";
         };
     }
 

@@ -133,7 +133,8 @@ final class ComposeFile {
         boolean isOpen = document.has("include") || spec.has("external_links")
             || document.path("networks").valueStream().anyMatch(shared -> shared.has("external") || shared.has("name"));
         return new Site(name, network, volumes,
-            ports.stream().collect(Collectors.toMap(Port::outside, Port::inside, (first, second) -> first)), contested, !isOpen);
+            ports.stream().collect(Collectors.toMap(Port::outside, Port::inside, (first, second) -> first)), contested, !isOpen,
+            Optional.empty());
     }
 
     private static List<Port> ports(JsonNode spec) {

@@ -131,8 +131,9 @@ final class Manifests {
         List<Site.Volume> volumes = Documents.elements(container.path("volumeMounts")).stream()
             .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
                 mount.path("readOnly").asBoolean())).toList();
-        return new Site(hasAlternative ? workload.file() : workload.folder() + ".",
-            hasOtherNames ? Network.UNKNOWN : new PodNetwork(workload.tree(), around), volumes, Map.of(), Set.of(), false);
+        PodNetwork network = new PodNetwork(workload.tree(), around);
+        return new Site(hasAlternative ? workload.file() : workload.folder() + ".", hasOtherNames ? Network.UNKNOWN : network,
+            volumes, Map.of(), Set.of(), false, network.gate(container));
     }
 
     private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {

@@ -2,9 +2,14 @@ package kraftaudit.reader.deployment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kraftaudit.reader.settings.Network;
+import kraftaudit.reader.settings.Site;
 import kraftaudit.replay.state.Kind;
 
 /**
@@ -14,6 +19,8 @@ import kraftaudit.replay.state.Kind;
  */
 record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
     private static final Pattern QUALIFIED = Pattern.compile("(.+)\\.([^.]+)\\.svc(\\..*)?");
+    private static final Pattern TOOL = Pattern.compile("[^|;]*--bootstrap-server[ "
+        + "=](?:localhost|127\\.0\\.0\\.1):([0-9]{1,5})[^|;]*");
 
     static JsonNode pod(JsonNode workload) {
         return workload.path("spec").has("template") ? workload.path("spec").get("template") : workload;
@@ -124,8 +131,31 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
     }
 
     private int target(JsonNode entry) {
-        JsonNode target = entry.hasNonNull("targetPort") ? entry.get("targetPort") : entry.path("port");
-        return pod(workload).findParents("containerPort").stream().filter(port -> port.path("name").equals(target)).findFirst()
-            .map(port -> port.get("containerPort")).orElse(target).asInt(0);
+        return number(entry.hasNonNull("targetPort") ? entry.get("targetPort") : entry.path("port"));
+    }
+
+    /** A port can be given by its name. 0 if it is unknown. */
+    private int number(JsonNode port) {
+        return pod(workload).findParents("containerPort").stream().filter(named -> named.path("name").equals(port)).findFirst()
+            .map(named -> named.get("containerPort")).orElse(port).asInt(0);
+    }
+
+    Optional<Site.Gate> gate(JsonNode container) {
+        JsonNode probe = container.path("readinessProbe");
+        Matcher tool = TOOL.matcher(Documents.words(probe.at("/exec/command")));
+        // Earlier releases may open their ports before they have a quorum.
+        boolean opensEarly = ImageName.of(container.path("image").asText(), Map.of()).isBefore("3.6");
+        int port = opensEarly ? 0 : number(probe.at("/tcpSocket/port"));
+        if (tool.matches()) {
+            port = Integer.parseInt(tool.group(1));
+        }
+        if (port == 0) {
+            return Optional.empty();
+        }
+        boolean isOrdered = is("StatefulSet", workload) && !workload.at("/spec/podManagementPolicy").asText().equals("Parallel");
+        Set<String> services = around.stream().filter(service -> is("Service", service) && selects(service, workload))
+            .filter(service -> !service.at("/spec/publishNotReadyAddresses").asBoolean()).map(PodNetwork::name)
+            .collect(Collectors.toSet());
+        return Optional.of(new Site.Gate(port, isOrdered, services));
     }
 }

@@ -13,10 +13,12 @@ import java.util.Set;
  * @param published the container's port for each port that Compose publishes on the host
  * @param contested those ports of the host that another service publishes too
  * @param closed    whether no container of another file can join its networks
+ * @param gate      present if it has a readiness probe that needs one of its ports
  */
 public record Site(String scope, Network network, List<Volume> volumes, Map<Integer, Integer> published, Set<Integer> contested,
-    boolean closed) {
-    public static final Site UNKNOWN = new Site("", Network.UNKNOWN, List.of(), Map.of(), Set.of(), false);
+    boolean closed, Optional<Gate> gate) {
+    public static final Site UNKNOWN = new Site("", Network.UNKNOWN, List.of(), Map.of(), Set.of(), false,
+        Optional.empty());
 
     /**
      * Storage that is mounted into the container.
@@ -27,6 +29,15 @@ public record Site(String scope, Network network, List<Volume> volumes, Map<Inte
         public Volume {
             target = target.replaceFirst("/$", "");
         }
+    }
+
+    /**
+     * What Kubernetes holds back until a pod answers on a port.
+     *
+     * @param nextPod  whether a StatefulSet creates the next pod only then
+     * @param services the names of the Services that lead to the pod only then
+     */
+    public record Gate(int port, boolean nextPod, Set<String> services) {
     }
 
     public boolean hasKnownNetwork() {
