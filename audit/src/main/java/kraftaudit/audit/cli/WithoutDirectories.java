@@ -11,7 +11,6 @@ import kraftaudit.audit.logs.LogsText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.settings.Doubt;
-import kraftaudit.audit.settings.IgnoredVariable;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.upgrades.Release;

@@ -15,7 +15,6 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
-import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.settings.Launch;
@@ -164,6 +163,10 @@ final class ContainerChecks {
             return Optional.of(DEAD_ENDS.get(kind));
         }
         List<Arrival> arrivals = arrivals(host, port);
+        if (arrivals.stream().anyMatch(arrival -> !arrival.node().acceptance().refusals().isEmpty())) {
+            // That node's refusal already says what is wrong.
+            return Optional.empty();
+        }
         List<Arrival> right = arrivals.stream().filter(arrival -> mayBeController(arrival.node(), id)).toList();
         if (!right.isEmpty()) {
             boolean isShared = isLoopback(host) && !site.hasKnownNetwork() && !id.equals(Optional.of(node.id()));
@@ -293,8 +296,7 @@ final class ContainerChecks {
         if (!arrivals.isEmpty()) {
             return Optional.of("which is an address of " + name(arrivals.get(0).node()));
         }
-        boolean isMisspelt = launch(node).hosts().stream().anyMatch(own -> Suggestions.distance(own, host) == 1);
-        boolean isUnreachable = !launch(node).hosts().isEmpty() && (isMisspelt || !site.published().containsValue(bound.port()));
+        boolean isUnreachable = !launch(node).hosts().isEmpty() && !site.published().containsValue(bound.port());
         return Optional.of("but its container does not have that name")
             .filter(any -> destination.kind() == Network.Kind.UNLISTED && isUnreachable);
     }

@@ -109,6 +109,7 @@ class DeploymentMistakesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {"pods | pods | " + UNKNOWN,
         "0@k-0.pods:9093 | 0@front:9093 | that Service does not forward this port",
         "0@k-0.pods:9093 | 0@k-0.pods:9099 | listens on port 9093", "replicas: 2 | replicas: 1 | give no pod that name",
+        "pods | prod | " + UNKNOWN, "front.prod.svc | k-0.local | " + UNKNOWN,
         "serviceName: pods | serviceName: front | give no pod that name", "replicas: 2 | replicas: 3 | lists only 2",
         "None, selector: {app: k} | None, selector: {app: x} | selector of that Service does not match",
         "targetPort: clients | targetPort: 9099 | arrives at port 9099", "front.prod | front.test | Check that the name resolves",

@@ -41,10 +41,10 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
         if (qualified.matches() && !namespace.isEmpty() && !qualified.group(2).equals(namespace)) {
             return new Destination(Kind.UNLISTED, port);
         }
-        String local = qualified.matches() ? qualified.group(1) : host.replaceFirst("\\." + Pattern.quote(namespace) + "$", "");
+        String local = qualified.matches() ? qualified.group(1) : withoutNamespace(host, namespace);
         String[] labels = local.split("\\.", -1);
         if (labels.length == 2) {
-            return new Destination(ofPod(labels[0], labels[1]), port);
+            return new Destination(ofPod(labels[0], labels[1], qualified.matches()), port);
         }
         if (labels.length > 2 || !local.matches("[\\w-]+")) {
             return new Destination(Kind.UNKNOWN, port);
@@ -58,6 +58,12 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
         }
         boolean isUnlisted = services.isEmpty() && around.stream().anyMatch(object -> is("Service", object));
         return new Destination(isUnlisted ? Kind.UNLISTED : Kind.UNKNOWN, port);
+    }
+
+    /** A namespace and the Service of a StatefulSet often have the same name. */
+    private String withoutNamespace(String host, String namespace) {
+        String local = host.replaceFirst("\\." + Pattern.quote(namespace) + "$", "");
+        return isNumbered(local) && services(local).isEmpty() ? host : local;
     }
 
     private List<JsonNode> services(String name) {
@@ -76,8 +82,12 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
     }
 
     /** A pod of a StatefulSet is called NAME-NUMBER.SERVICE, after the Service in serviceName. */
-    private Kind ofPod(String pod, String service) {
+    private Kind ofPod(String pod, String service, boolean isQualified) {
         boolean isOwnService = service.equals(workload.at("/spec/serviceName").asText());
+        if (!isOwnService && !isQualified && (services(service).isEmpty() || !services(pod).isEmpty())) {
+            // The second label can also be a namespace or a domain.
+            return isNumbered(pod) && services(pod).isEmpty() ? Kind.UNLISTED : Kind.UNKNOWN;
+        }
         if (!isNumbered(pod)) {
             boolean isOfAnother = around.stream().anyMatch(other -> !is("Service", other) && !other.equals(workload)
                 && pod.startsWith(name(other)) && pod(other).at("/spec/containers").isArray());

@@ -1,4 +1,4 @@
-package kraftaudit.audit.settings;
+package kraftaudit.audit.cli;
 
 import java.util.Comparator;
 import java.util.List;
@@ -15,11 +15,11 @@ import kraftaudit.reader.settings.Launch;
  *
  * @param meant the variable that its image expects
  */
-public record IgnoredVariable(String name, String meant) {
+record IgnoredVariable(String name, String meant) {
     private static final int MOST_TYPOS = 2;
 
     /** Only those that resemble a setting which the node does not get in another way. */
-    public static List<IgnoredVariable> of(ServerSettings settings) {
+    static List<IgnoredVariable> of(ServerSettings settings) {
         return settings.launch().stream().flatMap(launch -> launch.ignored().stream().flatMap(name -> nearestKey(name)
             .filter(key -> !settings.has(key)).map(key -> new IgnoredVariable(name, variable(launch, key))).stream())).toList();
     }
