@@ -115,7 +115,7 @@ class DeploymentMistakesTest {
         "targetPort: clients | targetPort: 9099 | arrives at port 9099", "front.prod | front.test | Check that the name resolves",
         "PLAINTEXT://:9092 | PLAINTEXT://front:9092 | cannot bind", "value: '2' | value: '3' | __consumer_offsets needs 3",
         "front.prod.svc | localhost | where that means their own container",
-            "fieldPath: index | fieldPath: metadata.name | node.id",
+        "fieldPath: index | fieldPath: metadata.name | node.id",
         "front.prod.svc | $(ADDRESS) | must have the form NAME://host:port", "front.prod.svc | $(OF_A_TOOL) | " + UNKNOWN})
     void inKubernetes(String sound, String changed, String words) throws IOException {
         check(MANIFESTS, sound, changed, words);
