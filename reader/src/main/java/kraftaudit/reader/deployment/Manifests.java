@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Shape;
+import kraftaudit.reader.settings.Site;
 
 /** The Kubernetes objects of all files. A workload can refer to a ConfigMap in another file. Secrets are never opened. */
 final class Manifests {
@@ -34,6 +36,10 @@ final class Manifests {
     private record Resource(String file, JsonNode tree) {
         String name() {
             return tree.path("metadata").path("name").asText();
+        }
+
+        String folder() {
+            return file.substring(0, file.lastIndexOf('/') + 1);
         }
 
         /** People also save only the data of a ConfigMap. */
@@ -61,7 +67,7 @@ final class Manifests {
 
     private List<Described> ofWorkload(Resource workload) {
         JsonNode spec = workload.tree().path("spec");
-        JsonNode pod = spec.has("template") ? spec.get("template").path("spec") : spec;
+        JsonNode pod = PodNetwork.pod(workload.tree()).path("spec");
         List<Described> nodes = new ArrayList<>();
         for (JsonNode each : Documents.elements(pod.path("containers"))) {
             List<Resource> sources = new ArrayList<>();
@@ -72,17 +78,69 @@ final class Manifests {
             boolean hasUnseen = addWholeMaps(workload, each, variables, sources);
             Documents.elements(each.path("env")).forEach(variable -> variables.put(variable.path("name").asText(),
                 value(workload, variable, variables, sources)));
+            boolean hasOwnScript = each.has("command") || each.has("args")
+                || ImageName.of(each.path("image").asText("its own"), Map.of()).image() == Launch.Image.OTHER;
+            if (!hasOwnScript && !hasUnseen) {
+                variables.putAll(unusable(workload, each));
+            }
             Container.Mount mount = mount(workload, pod, each, sources);
             Container container = new Container(workload.name(), each.path("image").asText("its own"), variables,
                 Documents.words(each.path("command"), each.path("args")), mount, hasUnseen,
                 sources.stream().map(Resource::file).distinct().toList(), Set.of(),
-                Math.max(1, spec.path("replicas").asInt(1)));
+                Math.max(1, spec.path("replicas").asInt(1)), site(workload, pod, each));
             if (StartScript.isNode(container)) {
                 nodes.add(StartScript.run(container));
                 referenced.addAll(sources);
             }
         }
         return nodes;
+    }
+
+    /**
+     * Values that Kubernetes fills in otherwise than people expect. A pod's name is not a number, and $(NAME) stays as it is
+     * unless NAME is defined before it.
+     */
+    private static Map<String, String> unusable(Resource workload, JsonNode container) {
+        List<JsonNode> env = Documents.elements(container.path("env"));
+        List<String> names = env.stream().map(variable -> variable.path("name").asText()).toList();
+        Map<String, String> values = new HashMap<>();
+        for (int i = 0; i < env.size(); i++) {
+            List<String> earlier = names.subList(0, i);
+            String written = env.get(i).path("value").asText("");
+            boolean isPodName = env.get(i).at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
+            boolean isUnresolved = !container.has("envFrom") && REFERENCE.matcher(written).results().map(name -> name.group(1))
+                .anyMatch(name -> !earlier.contains(name) && (names.contains(name) || name.matches("HOSTNAME|(MY_)?POD_.*")));
+            values.remove(names.get(i));
+            if (isPodName && names.get(i).matches("KAFKA_(CFG_)?NODE_ID")) {
+                values.put(names.get(i), workload.name() + "-0");
+            } else if (isUnresolved && names.get(i).endsWith("LISTENERS")) {
+                values.put(names.get(i), written);
+            }
+        }
+        return values;
+    }
+
+    /** Two workloads of one name are alternatives, and then only what is in the same file belongs to each. */
+    private Site site(Resource workload, JsonNode pod, JsonNode container) {
+        List<Resource> inFolder = resources.stream().filter(other -> other.folder().equals(workload.folder())).toList();
+        boolean hasAlternative = inFolder.stream().anyMatch(other -> other != workload && other.name().equals(workload.name())
+            && PodNetwork.pod(other.tree()).path("spec").has("containers"));
+        List<JsonNode> around = inFolder.stream().filter(other -> !hasAlternative || other.file().equals(workload.file()))
+            .map(Resource::tree).toList();
+        boolean hasOtherNames = pod.path("hostNetwork").asBoolean() || pod.has("hostAliases");
+        List<Site.Volume> volumes = Documents.elements(container.path("volumeMounts")).stream()
+            .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
+                mount.path("readOnly").asBoolean())).toList();
+        PodNetwork network = new PodNetwork(workload.tree(), around);
+        return new Site(hasAlternative ? workload.file() : workload.folder() + ".", hasOtherNames ? Network.UNKNOWN : network,
+            volumes, Map.of(), Set.of(), false, network.gate(container));
+    }
+
+    private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {
+        return Documents.elements(pod.path("volumes")).stream()
+            .filter(volume -> volume.path("name").equals(mount.path("name")) && !mount.has("subPathExpr"))
+            .map(volume -> volume.at("/persistentVolumeClaim/claimName").asText()).filter(name -> !name.isEmpty()).findFirst()
+            .map(name -> workload.tree().at("/metadata/namespace").asText() + "/" + name + "/" + mount.path("subPath").asText());
     }
 
     /** Kubernetes gives each pod variables for every Service that has an address. */

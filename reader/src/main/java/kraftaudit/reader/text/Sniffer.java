@@ -53,6 +53,15 @@ public final class Sniffer {
         return judge(in) == Verdict.TEXT_LOG;
     }
 
+    /** Whether a web page is an export of a node's log. */
+    public static boolean isExportedPage(InputStream in) throws IOException {
+        return isExportedPage(text(in.readNBytes(SECOND_LOOK)));
+    }
+
+    private static boolean isExportedPage(String text) throws IOException {
+        return OF_NODE.matcher(text).find() && PageRecords.isLog(text);
+    }
+
     public static Verdict judge(InputStream in) throws IOException {
         byte[] first = afterZeros(in);
         if (isBinary(first)) {
@@ -96,7 +105,7 @@ public final class Sniffer {
     private static Verdict judge(byte[] head) throws IOException {
         String text = text(head);
         if (WEB_PAGE.matcher(text).lookingAt()) {
-            return Verdict.SOMETHING_ELSE;
+            return isExportedPage(text) ? Verdict.TEXT_LOG : Verdict.SOMETHING_ELSE;
         }
         List<Entry> entries = new ArrayList<>();
         EntryReader.Tally tally = EntryReader.read(new ByteArrayInputStream(head), entries::add);
