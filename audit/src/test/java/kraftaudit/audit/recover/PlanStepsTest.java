@@ -88,6 +88,21 @@ final class PlanStepsTest {
         return plan.step(words).command();
     }
 
+    @Test
+    void theStartWaitsUntilEveryVoterHasTheNewLog() throws Exception {
+        recover("static-3.9", "1,2");
+        int number = plan.step("Verify the repair").number();
+        String verify = "sh \"$RECOVERED/fix.sh\" " + number + " >> verified.txt";
+        String verdict = "sh \"$RECOVERED/fix.sh\" verify-" + number + " < verified.txt";
+        works(node(1, "node1"), command(PLACE));
+        works(node(1, "node1"), verify);
+        refuses(node(2, "node2"), verify, "still the old metadata log");
+        refuses(node(1, "node1"), verdict, "not verified on these nodes: 2");
+        works(node(2, "node2"), command(PLACE));
+        works(node(2, "node2"), verify);
+        changesNothing(node(1, "node1"), verdict, "The repair is complete");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"sh", "bash"})
     void aCombinedNodeGoesForwardAndBack(String name) throws Exception {
