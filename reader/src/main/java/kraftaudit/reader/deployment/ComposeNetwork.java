@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.settings.Network;
-import kraftaudit.replay.state.Kind;
 
 /**
  * The names of a Compose file's containers, as one of them sees them.

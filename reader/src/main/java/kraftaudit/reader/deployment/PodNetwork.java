@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Site;
-import kraftaudit.replay.state.Kind;
 
 /**
  * The names that Kubernetes gives Services and pods, as the pods of one workload see them.
