@@ -66,8 +66,8 @@ public record Task(List<String> lines, Optional<Done> done, List<Step> effects, 
 
     /** The task that changes nothing, and fails unless the disk shows that this one is done. */
     public Task verification() {
-        return new Task(Stream.concat(Stream.of("DRY_RUN=yes VERIFY=yes"), lines.stream()).toList(), done, List.of(), files,
-            List.of());
+        Stream<String> first = Stream.of("DRY_RUN=yes VERIFY=yes", call("report_failure", done.orElseThrow().name()));
+        return new Task(Stream.concat(first, lines.stream()).toList(), done, List.of(), files, List.of());
     }
 
     /** A call of a function, with each argument quoted. */

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import kraftaudit.replay.crash.Step;
+import java.util.Map;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Triage;
@@ -14,10 +16,10 @@ import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
-import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.start.OffsetTable;
+import kraftaudit.replay.crash.Step;
 
 /** The folder that goes to the nodes: the plan in words, the script for its steps, and what that script needs. */
 final class PlanFolder {
@@ -47,16 +49,12 @@ final class PlanFolder {
     }
 
     private static String offsets(AuditReport report, Triage triage) {
-        Cells cells = new Cells(false, List.of("cluster_id", "partition", "fate", "broker", "first_offset", "last_offset"));
+        Map<String, List<OffsetTable.Row>> rows = new LinkedHashMap<>();
         for (ClusterReport cluster : report.clusters()) {
             List<Step> steps = triage.effects().getOrDefault(cluster.clusterId(), List.of());
-            for (OffsetTable.Row row : OffsetTable.of(cluster.analysis(), steps)) {
-                cells.text(cluster.clusterId()).text(row.partition()).text(row.fate().name())
-                    .text(row.broker() < 0 ? "" : Integer.toString(row.broker())).number(row.from())
-                    .text(row.to() == Long.MAX_VALUE ? "" : Long.toString(row.to() - 1)).end();
-            }
+            rows.computeIfAbsent(cluster.clusterId(), id -> new ArrayList<>()).addAll(OffsetTable.of(cluster.analysis(), steps));
         }
-        return cells.toString();
+        return TriageTables.offsetsCsv(rows);
     }
 
     /** Records of the metadata log can hold SCRAM keys and passwords. */

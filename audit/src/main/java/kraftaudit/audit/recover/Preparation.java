@@ -2,6 +2,7 @@ package kraftaudit.audit.recover;
 
 import java.util.Collection;
 import java.util.List;
+import kraftaudit.audit.start.OffsetTable;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,13 +29,14 @@ import kraftaudit.replay.state.Kind;
  * @param isNeeded     false if the copies show nothing that keeps the old quorum from electing a leader
  * @param cluster      what the gate applies the plan to
  * @param repair       the part of the corrections that lets only complete replicas lead
+ * @param offsets      those that the plan saves, and the committed ones that are on no disk
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
     SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded,
-    ClusterAtEnd cluster, RepairBatch repair) {
+    ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true, ClusterAtEnd.UNKNOWN, RepairBatch.NONE);
+        true, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of());
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {

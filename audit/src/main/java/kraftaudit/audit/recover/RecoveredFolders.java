@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.files.OutputFolder;
@@ -28,6 +29,7 @@ import kraftaudit.audit.repair.BatchEncoder;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Product;
 import kraftaudit.audit.report.Times;
+import kraftaudit.audit.report.TriageTables;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
@@ -99,6 +101,10 @@ public final class RecoveredFolders {
         file(Script.NAME, text(guide.script()));
         for (Attachment needed : guide.files()) {
             file(needed.name(), needed::writeTo);
+        }
+        boolean saves = guide.steps().stream().anyMatch(step -> step.action().equals(Action.Type.SAVE.name()));
+        if (saves || !plan.preparation().offsets().isEmpty()) {
+            file("offsets.csv", text(TriageTables.offsetsCsv(Map.of(plan.clusterId(), plan.preparation().offsets()))));
         }
         for (Map.Entry<String, String> page : pages) {
             file(page.getKey(), text(page.getValue()));

@@ -53,20 +53,26 @@ final class RecoveryActions {
     Plan plan() {
         actions.clear();
         List<Action> obstacles = recovery.preparation().obstacles().actions();
+        List<Integer> starting = voters.stream().filter(id -> !held.contains(id)).toList();
+        // With the new log in place, voters that come back by themselves would form a quorum in spite of the hold.
+        if (starting.size() <= voters.size() / 2) {
+            return planOf(obstacles.stream().filter(action -> action.type().compareTo(Type.CHECK) <= 0).toList());
+        }
         obstacles.stream().filter(action -> action.type() != Type.KEEP_DOWN).forEach(actions::add);
         prepare();
         stop(obstacles.stream().filter(action -> action.type() == Type.KEEP_DOWN).flatMap(action -> action.nodes().stream()));
         recovery.voters().forEach(this::setUpVoter);
         actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), voters.stream().map(tasks::isPlaced).toList()));
-        List<Integer> starting = voters.stream().filter(id -> !held.contains(id)).toList();
         actions.add(Action.start(starting).with(tasks.startVoters(starting)));
-        if (!starting.isEmpty()) {
-            actions.add(Action.of(Type.WAIT, starting.subList(0, 1), "Wait until the quorum has a leader.")
-                .with(tasks.waitForLeader(starting)));
-        }
+        actions.add(Action.of(Type.WAIT, starting.subList(0, 1), "Wait until the quorum has a leader.")
+            .with(tasks.waitForLeader(starting)));
         rejoin();
         grow();
-        return Plan.of(nodes, recovery.preparation().cluster(), actions, recovery.clusterId(), "", 1);
+        return planOf(actions);
+    }
+
+    private Plan planOf(List<Action> wanted) {
+        return Plan.of(nodes, recovery.preparation().cluster(), wanted, recovery.clusterId(), "", 1);
     }
 
     /** The steps of going back, by their names. */
@@ -99,8 +105,8 @@ final class RecoveryActions {
                 : " Those that know lost changes stop by themselves as soon as they find the new quorum.");
         }
         if (!Collections.disjoint(ids, brokers)) {
-            text += " Without a leader, a broker needs five minutes to stop. `kill -9` loses nothing, but the next start is "
-                + "slower.";
+            text += " Without a leader, a broker needs five minutes to stop. You can use `kill -9` instead, which only "
+                + "makes the next start slower.";
         }
         actions.add(Action.of(Type.SHUT_DOWN, ids, text).with(tasks.stop(ids)
             // The new voters cannot start on the recovered metadata before they have it.

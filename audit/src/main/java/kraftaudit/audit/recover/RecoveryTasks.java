@@ -36,7 +36,8 @@ final class RecoveryTasks {
     }
 
     Task place(NewVoter voter) {
-        List<String> lines = new ArrayList<>(List.of("skip_if_placed", "node_must_be_down",
+        List<String> lines = new ArrayList<>(List.of(Task.call("skip_if_placed", RecoveredFolders.length(plan)),
+            "node_must_be_down",
             Task.call("must_have_new_log", RecoveredFolders.length(plan))));
         if (voter.fresh()) {
             lines.add("must_be_new_directory");
@@ -59,7 +60,8 @@ final class RecoveryTasks {
     Task isPlaced(int voter) {
         Task.Done done = new Task.Done(voter, "node" + voter + "-recovered-" + plan.addition().epoch());
         return on(List.of(voter), List.of("DRY_RUN=", "must_be_own_directory", "must_know_new_quorum",
-            Task.call("echo", "verified " + done.name()))).named(done);
+            Task.call("must_have_whole_log", RecoveredFolders.length(plan)), Task.call("echo", "verified " + done.name())))
+                .named(done);
     }
 
     Task startVoters(List<Integer> voters) {

@@ -11,7 +11,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
@@ -45,6 +45,9 @@ public final class RepairActions {
         if (!repair.controllers().isEmpty() && analysis.recovery().isEmpty()) {
             made.install(repair, rescues);
         }
+        if (!repair.controllers().isEmpty()) {
+            made.actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), made.tasks.completeReplicas(repair)));
+        }
         made.afterwards(repair);
         return made.actions;
     }
@@ -54,11 +57,13 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. They are copied to files in OLD, which kafka-dump-log.sh "
-            + "--print-data-log reads. If you want them back in their topics, produce them again after the start.";
+        String text = "Save the messages that Kafka cannot keep. They go to files in OLD, which kafka-dump-log.sh "
+            + "--print-data-log reads.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " A log with a gap is cut there, so that its broker fetches the rest again.";
+            text += " A log with a gap is cut there, and its broker fetches the rest again.";
         }
+        text += " Only the offsets that offsets.csv lists as SAVED leave their topics. To get those back, produce them again "
+            + "after the start.";
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
     }
@@ -79,7 +84,6 @@ public final class RepairActions {
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)
                 .after(rescues.stream().filter(task -> task.done().orElseThrow().node() == id).toList())).toList()));
-        actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), tasks.completeReplicas(repair)));
         actions.add(Action.of(Type.START, cluster.down(), "Kafka copies the missing messages itself."));
     }
 
@@ -152,7 +156,7 @@ public final class RepairActions {
     }
 
     private void recover(String text) {
-        actions.add(recovery(analysis, Nodes.of(analysis).quorum().voters(), text));
+        actions.add(recovery(analysis, QuorumSigns.atEnd(analysis).voters(), text));
     }
 
     /** Every voter that still has a disk gets the recovered log, so that no node has to change its role. */

@@ -68,7 +68,7 @@ final class FolderLogs {
     private ReplicaLog verified(Replica replica, RecoveredLog log) {
         PartitionFolder folder = replica.folder().orElseThrow();
         long start = Math.min(folder.log().start(), log.end());
-        Offsets gaps = offsets(log.gaps().stream().filter(gap -> isMissing(gap, log)).toList());
+        Offsets gaps = offsets(log.gaps().stream().filter(gap -> isMissing(gap, log, replica)).toList());
         Offsets passed = offsets(log.gaps()).minus(gaps);
         Offsets records = noted(replica, log.verifiedFrom()).plus(blurred(offsets(log.kept()))).plus(passed).minus(gaps)
             .from(start);
@@ -76,9 +76,13 @@ final class FolderLogs {
         return new ReplicaLog(replica.place(), start, log.end(), lastEpoch, records, highWatermark(replica), log.verifiedFrom());
     }
 
-    /** Compaction leaves gaps too, but only in segments that it has cleaned and synced. */
-    private boolean isMissing(RecoveredLog.Run gap, RecoveredLog log) {
-        return gap.to() > cleaned && (gap.from() >= log.verifiedFrom() || !isCompacted());
+    /** Compaction leaves gaps too, but only in segments that it has cleaned and synced, and it breaks no batch. */
+    private boolean isMissing(RecoveredLog.Run gap, RecoveredLog log, Replica replica) {
+        if (log.torn().contains(gap)) {
+            return true;
+        }
+        boolean cleaningIsKnown = replica.disk().orElseThrow().contents().offsets().showsCleaning() || !isCompacted();
+        return gap.to() > cleaned && (cleaningIsKnown || gap.from() >= log.verifiedFrom());
     }
 
     private boolean isCompacted() {

@@ -1,10 +1,12 @@
 package kraftaudit.audit.report;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
+import kraftaudit.audit.start.OffsetTable;
 
 /** The diagnoses and the plan as JSON entries and as CSV. */
 public final class TriageTables {
@@ -45,6 +47,15 @@ public final class TriageTables {
         Cells cells = new Cells(raw, PLAN_COLUMNS);
         triage.plan().forEach(step -> cells.text(step.clusterId()).number(step.number()).text(step.action())
             .text(list(step.nodes())).text(step.text()).text(list(step.commands())).end());
+        return cells.toString();
+    }
+
+    /** @param rows by cluster id */
+    public static String offsetsCsv(Map<String, List<OffsetTable.Row>> rows) {
+        Cells cells = new Cells(false, List.of("cluster_id", "partition", "fate", "broker", "first_offset", "last_offset"));
+        rows.forEach((clusterId, ofCluster) -> ofCluster.forEach(row -> cells.text(clusterId).text(row.partition())
+            .text(row.fate().name()).text(row.broker() < 0 ? "" : Integer.toString(row.broker())).number(row.from())
+            .text(row.to() == Long.MAX_VALUE ? "" : Long.toString(row.to() - 1)).end()));
         return cells.toString();
     }
 

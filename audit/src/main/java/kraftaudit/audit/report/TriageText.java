@@ -131,7 +131,7 @@ public final class TriageText {
         for (PlanStep step : answers.triage().plan()) {
             boolean wroteThis = step.action().equals(Action.Type.WRITE_SCRIPT.name());
             paragraph(text, "**" + step.number() + ".** ",
-                step.text() + (wroteThis ? " You are reading this in that folder, so the command has already been run." : ""));
+                step.text() + (wroteThis ? " This is that folder, so it only remains to be copied." : ""));
             for (String command : step.commands()) {
                 text.append("    ").append(Quote.visible(NextCommand.filled(command, paths))).append("\n\n");
             }

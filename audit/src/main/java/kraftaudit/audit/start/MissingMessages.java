@@ -91,11 +91,16 @@ final class MissingMessages {
         long highWatermark = highWatermark(partition, witness);
         model.outlooks().get(partition.name()).served(witness.broker())
             .ifPresent(folder -> witnesses.put(partition.name(), folder));
-        Offsets missing = Offsets.between(log.start(), highWatermark).minus(onDisks);
+        Offsets absent = Offsets.between(log.start(), highWatermark).minus(onDisks);
+        // The cleaner's checkpoint can lag behind its work, so an old gap in a compacted log proves no loss.
+        boolean compacted = model.outlooks().get(partition.name()).partition().filter(analysis.replicas()::mayBeCompacted)
+            .isPresent();
+        Offsets perhapsCleaned = compacted ? absent.below(log.synced()) : Offsets.NONE;
+        Offsets missing = absent.minus(perhapsCleaned);
         if (!missing.isEmpty()) {
             (hasCrashed(witness.broker()) ? committed : ifCrashed).put(partition.name(), missing);
         }
-        Offsets gaps = log.gaps().from(highWatermark).minus(onDisks);
+        Offsets gaps = log.gaps().from(highWatermark).minus(onDisks).plus(perhapsCleaned);
         if (!gaps.isEmpty()) {
             inGaps.put(partition.name(), gaps);
         }

@@ -36,6 +36,7 @@ public final class OffsetTable {
     }
 
     /** @param steps of the plan. Where it saves the same records from several folders, only the first one is listed */
+    @SuppressWarnings("exports")
     public static List<Row> of(Analysis analysis, List<Step> steps) {
         Set<Folder> rescued = steps.stream().flatMap(step -> rescued(step).stream()).collect(Collectors.toSet());
         Map<String, Offsets> listed = new HashMap<>();

@@ -152,11 +152,19 @@ program() {
     "$mode" "$PWD" "${OLD:-}" "$@"
 }
 
+# report_failure NAME prints a line if this part fails, which overrules what an earlier run has added to verified.txt.
+report_failure() {
+  verifying=$1
+  trap 'case $? in 0 | 3) ;; *) echo "failed $verifying" ;; esac' EXIT
+}
+
 # all_verified NAME... reads what the nodes printed when they verified their parts. Each name begins with its node.
 all_verified() {
   said=$(tr -d '\r')
   missing=$(for name in "$@"; do
-    case $said in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
+    last=$said
+    case $said in *"failed $name"*) last=$(echo "$said" | grep -F -e "failed $name" -e "verified $name" | tail -n 1) ;; esac
+    case $last in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
   done | sed 's/node//' | sort -nu)
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
   echo 'The repair is complete; start the nodes.'

@@ -127,8 +127,17 @@ log_must_have_length() {
     no 'the metadata log has changed since it was copied: copy the node again, and run recover again'
 }
 
+# must_have_whole_log LENGTH passes if the node has started from the new log, or has all of its segments and checkpoints.
+must_have_whole_log() {
+  [ "$(known_epoch)" -gt "$new_epoch" ] || [ "$(cat "$log"/0*.log "$log"/0*.checkpoint 2>/dev/null | wc -c)" -eq "$1" ] ||
+    no 'the new metadata log has changed since it was put in place: copy the nodes again, and get a new plan'
+}
+
 skip_if_placed() {
-  if [ -e "$keep/done" ] && [ "$(known_epoch)" -ge "$new_epoch" ]; then echo "node $node: done before"; exit 0; fi
+  [ -e "$keep/done" ] && [ "$(known_epoch)" -ge "$new_epoch" ] || return 0
+  must_have_whole_log "$1"
+  echo "node $node: done before"
+  exit 0
 }
 
 # place_log [with-identity] gives a voter the new metadata log, and a new meta.properties if it needs one.

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
-import kraftaudit.audit.quote.Shell;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quote.Shell;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;
@@ -184,6 +185,40 @@ class SecondDefectTest {
         Repair repair = repair(folder);
         assertFalse(repair.batch().elections().get("profiles-1").isr().contains(3), repair::toString);
         assertTrue(repair.rescues().contains(new Step.Cut(3, "profiles-1", "node3/data/profiles-1", 0)), repair::toString);
+    }
+
+    /** Node 3 has the longest profiles-1. Compaction can shorten a segment, but not in the middle of a batch. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCompactedLogWithAGapThatCompactionDoesNotExplainDoesNotLead(boolean torn) throws Exception {
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
+        Path segment = folder.resolve("node3/data/profiles-1/00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        int firstBatch = 12 + ByteBuffer.wrap(bytes).getInt(8);
+        Files.write(segment, Arrays.copyOf(bytes, torn ? firstBatch + 70 : firstBatch));
+        if (!torn) {
+            assertTrue(repair(folder).batch().elections().get("profiles-1").isr().contains(3), "it may have been cleaned");
+            for (String node : List.of("node1", "node3")) {
+                Files.writeString(folder.resolve(node).resolve("data/cleaner-offset-checkpoint"), "");
+            }
+        }
+        assertEquals(List.of(1), repair(folder).batch().elections().get("profiles-1").isr());
+    }
+
+    @Test
+    void aRecoveryPutsNoLogInPlaceWhileTheNodesAreHeld() throws IOException {
+        Captures.unpack(crash("broker-metadata-tails"), folder.resolve("copies"));
+        Files.move(folder.resolve("copies/node3"), folder.resolve("not copied"));
+        String said = Ran.run("recover", "--stopped", "--voters", "7", "--plan", folder.resolve("copies").toString()).flat();
+        has(said, "Leave Kafka stopped", "kraft-audit collect LOG_DIRECTORY");
+        assertFalse(said.contains("Put the new metadata log in place"), said);
+    }
+
+    @Test
+    void aRecoveryListsTheOffsetsThatItSaves() throws IOException {
+        Ran.run("recover", "--voters", "1,2,3", "--accept-loss", "--output", folder.resolve("out").toString(),
+            crash("two-half-replicas").toString());
+        has(Files.readString(folder.resolve("out/offsets.csv")), ",events-0,SAVED,", ",158,173");
     }
 
     @Test

@@ -96,11 +96,15 @@ final class PlanStepsTest {
         String verdict = "sh \"$RECOVERED/fix.sh\" verify-" + number + " < verified.txt";
         works(node(1, "node1"), command(PLACE));
         works(node(1, "node1"), verify);
-        refuses(node(2, "node2"), verify, "still the old metadata log");
+        refuses(node(2, "node2"), verify.replace(" >> verified.txt", ""), "still the old metadata log");
         refuses(node(1, "node1"), verdict, "not verified on these nodes: 2");
         works(node(2, "node2"), command(PLACE));
         works(node(2, "node2"), verify);
         changesNothing(node(1, "node1"), verdict, "The repair is complete");
+        Files.delete(folder.resolve("the nodes/node2/" + LOG + "/00000000000000000000.log"));
+        refuses(node(2, "node2"), command(PLACE), "has changed since it was put in place");
+        works(node(2, "node2"), verify + " || :");
+        refuses(node(1, "node1"), verdict, "not verified on these nodes: 2");
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ public final class LogRecovery {
     private final List<Run> kept = new ArrayList<>();
     private final List<Run> behindHole = new ArrayList<>();
     private final List<Run> gaps = new ArrayList<>();
+    private final List<Run> torn = new ArrayList<>();
     /** The first offset of each open transaction, by producer. */
     private final Map<Long, Long> open = new HashMap<>();
     private Optional<RecoveredLog.Hole> cut = Optional.empty();
@@ -42,7 +43,7 @@ public final class LogRecovery {
         }
         List<Run> kept = recovery.kept;
         return new RecoveredLog(segments.get(first), recovery.end, kept.isEmpty() ? -1 : kept.get(kept.size() - 1).epoch(), kept,
-            recovery.behindHole, recovery.gaps, recovery.cut.filter(any -> !recovery.behindHole.isEmpty()),
+            recovery.behindHole, recovery.gaps, recovery.torn, recovery.cut.filter(any -> !recovery.behindHole.isEmpty()),
             recovery.open.values().stream().sorted().toList());
     }
 
@@ -57,7 +58,9 @@ public final class LogRecovery {
             // Otherwise it goes on in a format from before Kafka 0.11, whose offsets are not read.
             boolean ends = headers.isAtEnd() || headers.flaw().isPresent();
             if (ends && reached < next) {
-                gaps.add(new Run(-1, reached, next));
+                Run gap = new Run(-1, reached, next);
+                gaps.add(gap);
+                headers.flaw().ifPresent(any -> torn.add(gap));
             }
         }
     }

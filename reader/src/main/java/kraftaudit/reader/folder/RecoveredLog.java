@@ -13,15 +13,17 @@ import java.util.stream.Stream;
  * @param kept             the verified offsets that stay
  * @param behindHole       the sound batches that Kafka discards, because damage lies before them
  * @param gaps             offsets that are missing between the end of one segment and the beginning of the next
+ * @param torn             those gaps that follow a broken batch, which compaction never leaves
  * @param hole             where Kafka cuts the log, if sound batches follow
  * @param openTransactions the first verified offset of each transaction that has no marker
  */
 public record RecoveredLog(long verifiedFrom, long end, int lastEpoch, List<Run> kept, List<Run> behindHole, List<Run> gaps,
-    Optional<Hole> hole, List<Long> openTransactions) {
+    List<Run> torn, Optional<Hole> hole, List<Long> openTransactions) {
     public RecoveredLog {
         kept = List.copyOf(kept);
         behindHole = List.copyOf(behindHole);
         gaps = List.copyOf(gaps);
+        torn = List.copyOf(torn);
         openTransactions = List.copyOf(openTransactions);
     }
 
@@ -35,7 +37,7 @@ public record RecoveredLog(long verifiedFrom, long end, int lastEpoch, List<Run>
 
     /** A log that Kafka loads without a recovery. */
     public static RecoveredLog endingAt(long end, int lastEpoch) {
-        return new RecoveredLog(end, end, lastEpoch, List.of(), List.of(), List.of(), Optional.empty(), List.of());
+        return new RecoveredLog(end, end, lastEpoch, List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
     }
 
     /** As the rest of a line in the listing of {@code collect}: three numbers, and then one word for each further fact. */
@@ -44,6 +46,7 @@ public record RecoveredLog(long verifiedFrom, long end, int lastEpoch, List<Run>
         kept.forEach(run -> words.add(word("kept", run)));
         behindHole.forEach(run -> words.add(word("behind", run)));
         gaps.forEach(run -> words.add(word("gap", run)));
+        torn.forEach(run -> words.add(word("torn", run)));
         hole.ifPresent(found -> words.add("hole:" + found.segment() + ":" + found.position()));
         openTransactions.forEach(offset -> words.add("open:" + offset));
         return String.join(" ", words);
@@ -60,7 +63,7 @@ public record RecoveredLog(long verifiedFrom, long end, int lastEpoch, List<Run>
     static RecoveredLog of(String line) {
         String[] words = line.split(" ");
         return new RecoveredLog(Long.parseLong(words[0]), Long.parseLong(words[1]), Integer.parseInt(words[2]),
-            runs(words, "kept"), runs(words, "behind"), runs(words, "gap"),
+            runs(words, "kept"), runs(words, "behind"), runs(words, "gap"), runs(words, "torn"),
             numbers(words, "hole").map(parts -> new Hole(parts[0], parts[1])).findFirst(),
             numbers(words, "open").map(parts -> parts[0]).toList());
     }
