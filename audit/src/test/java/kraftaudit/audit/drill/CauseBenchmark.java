@@ -24,6 +24,8 @@ public final class CauseBenchmark {
     private static final int ROUND = (Injection.CURABLE.size() + Injection.LASTING.size() + 1) / 2;
     /** Trouble is captured twice, because some signs take time to appear. */
     private static final int LATER_MS = 3_000;
+    /** How often a seed is tried if its cluster is in trouble before the first fault. */
+    private static final int ATTEMPTS = 3;
 
     private final Testbed bed;
     private final String release;
@@ -46,7 +48,11 @@ public final class CauseBenchmark {
             int seed = Integer.parseInt(number);
             List<Injection> faults = args[2].equals("further") ? List.of(Injection.FURTHER.get(seed % Injection.FURTHER.size()))
                 : faults(seed);
-            play(releases.get(seed % 2), faults, seed, folder, Integer.parseInt(args[1]));
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                if (play(releases.get(seed % 2), faults, seed, folder, Integer.parseInt(args[1]))) {
+                    break;
+                }
+            }
         }
         System.exit(0);
     }
@@ -58,25 +64,35 @@ public final class CauseBenchmark {
         return IntStream.of(seed % ROUND, seed % ROUND + ROUND).filter(i -> i < all.size()).mapToObj(all::get).toList();
     }
 
-    private static void play(Installation kafka, List<Injection> faults, int seed, Path folder, int port) throws IOException {
+    /** Returns false if the run was dropped. */
+    private static boolean play(Installation kafka, List<Injection> faults, int seed, Path folder, int port) throws IOException {
         Instant begun = Instant.now();
         Set<Testbed.Need> needs = faults.stream().flatMap(fault -> fault.needs.stream()).collect(Collectors.toSet());
         Path work = Files.createTempDirectory(folder.resolve("work"), seed + "-");
-        String outcome = "done";
+        String outcome;
+        boolean kept = true;
         try (Testbed bed = new Testbed(kafka, needs, new Random(new SplittableRandom(seed).nextLong()), work, port)) {
-            new CauseBenchmark(bed, kafka.version(), folder.resolve("%04d".formatted(seed))).run(faults);
+            kept = new CauseBenchmark(bed, kafka.version(), folder.resolve("%04d".formatted(seed))).run(faults);
+            outcome = kept ? "done" : "dropped, because the cluster was in trouble before the first fault";
         } catch (Exception failure) {
             outcome = "broken off: " + failure;
         }
         System.out.printf("seed %d, %s, %s, %d s: %s%n", seed, kafka.version(), faults,
             Duration.between(begun, Instant.now()).toSeconds(), outcome);
+        return kept;
     }
 
-    private void run(List<Injection> faults) throws Exception {
+    private boolean run(List<Injection> faults) throws Exception {
         bed.begin();
         capture(Truth.Phase.HEALTHY);
         routine();
         capture(Truth.Phase.HEALTHY);
+        if (!bed.hasBeenCalm()) {
+            for (int i = 0; i < captures; i++) {
+                Files.move(Path.of(prefix + "-" + i), bed.machines.work().resolve("dropped-" + i));
+            }
+            return false;
+        }
         for (Injection fault : faults) {
             if (Injection.REPEATABLE.contains(fault) && bed.random().nextInt(5) == 0) {
                 inject(fault).cure().apply();
@@ -94,6 +110,7 @@ public final class CauseBenchmark {
                 capture(Truth.Phase.AFTER);
             }
         }
+        return true;
     }
 
     private Saboteur.Damage inject(Injection fault) throws Exception {

@@ -240,6 +240,17 @@ final class Testbed implements AutoCloseable {
         return !machines.isRunning(node);
     }
 
+    /** Whether no broker has lagged, lost its session or hung so far. A busy machine causes that without any fault. */
+    boolean hasBeenCalm() throws IOException {
+        for (int node : nodes()) {
+            String log = Files.readString(machines.folder(node).resolve("logs/server.log"));
+            if (log.contains("Shrinking ISR from") || log.contains("because its session has timed out")) {
+                return false;
+            }
+        }
+        return killed.isEmpty();
+    }
+
     void kill(List<Integer> nodes) throws Exception {
         killed.addAll(nodes);
         machines.kill(nodes);
