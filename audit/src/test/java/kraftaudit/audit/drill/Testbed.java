@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.Machines.Layout;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -33,6 +34,7 @@ final class Testbed implements AutoCloseable {
     static final String USER = "replication";
     static final String LOGIN = "listener.name.internal.scram-sha-256.sasl.jaas.config";
     private static final String PASSWORD = "benchmark";
+    private static final Pattern LOST_SESSION = Pattern.compile("Fencing broker (\\d+) .*because its session has timed out");
 
     final Machines machines;
     final Clients clients;
@@ -240,11 +242,16 @@ final class Testbed implements AutoCloseable {
         return !machines.isRunning(node);
     }
 
-    /** Whether no broker has lagged, lost its session or hung so far. A busy machine causes that without any fault. */
+    /**
+     * Whether no broker has lagged, lost its session or hung so far. A busy machine causes that without any fault. Kafka 4 also
+     * lets the session of a broker time out that has shut down.
+     */
     boolean hasBeenCalm() throws IOException {
         for (int node : nodes()) {
             String log = Files.readString(machines.folder(node).resolve("logs/server.log"));
-            if (log.contains("Shrinking ISR from") || log.contains("because its session has timed out")) {
+            boolean lostSession = LOST_SESSION.matcher(log).results()
+                .anyMatch(fenced -> !stopped.contains(Integer.valueOf(fenced.group(1))));
+            if (lostSession || log.contains("Shrinking ISR from")) {
                 return false;
             }
         }
