@@ -2,6 +2,7 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
@@ -44,10 +45,25 @@ final class QuorumFaults {
         if (finding.severity() == Severity.NOTE) {
             return finding.ruleId().equals("R07") ? Optional.of(observerIsAhead(scene)) : Optional.empty();
         }
+        OptionalLong corrected = Corrections.offset(scene);
+        if (corrected.isPresent()) {
+            return Optional.of(over(scene, corrected.getAsLong()));
+        }
         return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
             .because(FindingWords.detail(finding))
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
+    }
+
+    private static Assessment over(Scene scene, long corrected) {
+        Finding finding = scene.finding();
+        Fault fault = ofElections(scene);
+        boolean ofClusterId = finding.ruleId().equals("M10");
+        String summary = ofClusterId ? checkFails(scene) + "the record that metadata.version required " + scene.place()
+            + " was only written at offset " + corrected + "."
+            : fault.what() + " That is corrected in the last list, at offset " + corrected + ".";
+        return Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary).about(scene.concerned())
+            .at(finding.where().timestamp().orElse(-1)).because(FindingWords.detail(finding));
     }
 
     private static Assessment observerIsAhead(Scene scene) {
@@ -226,9 +242,13 @@ final class QuorumFaults {
         };
     }
 
-    private static Fault ofClusterId(Scene scene) {
+    private static String checkFails(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        String fails = provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
+        return provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
+    }
+
+    private static Fault ofClusterId(Scene scene) {
+        String fails = checkFails(scene);
         Action build = Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs; no release up to 4.4 has "
             + "KIP-1262. If yours has it with another record key or first level than this report assumes, give those to "
             + "--profile and repeat the audit. If the numbers are right, report this to those who made the build.");

@@ -2,12 +2,14 @@ package kraftaudit.audit.history;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
@@ -15,7 +17,10 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.nodes.Recoveries;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Value;
@@ -27,11 +32,19 @@ public final class Histories {
     private final Analysis analysis;
     private final List<Absence> noticed;
     private final Absences absences;
+    private final Recoveries recoveries;
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
         noticed = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
         absences = Absences.of(analysis.cluster(), analysis.textLogs());
+        recoveries = new Recoveries(analysis.textLogs(), credentialStored(analysis));
+    }
+
+    private static OptionalLong credentialStored(Analysis analysis) {
+        return analysis.journal().changes().stream().filter(change -> change.entity().kind() == Kind.USER)
+            .reduce((earlier, later) -> later).filter(change -> change.action() != Action.DELETED).stream()
+            .mapToLong(change -> change.at().timestamp()).findFirst();
     }
 
     /** Worked out once for each analysis. */
@@ -41,6 +54,21 @@ public final class Histories {
 
     public NodeHistory node(int id) {
         return NodeHistory.of(id, noticed, absences, analysis.replicas().states(), analysis.textLogs());
+    }
+
+    /** Whether {@code collect} saw the process of some node. Without that, all may have died when the metadata log ends. */
+    public boolean isAnySeenRunning() {
+        return analysis.nodes().stream().flatMap(node -> analysis.replicas().states().signs(node.id()).stream())
+            .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
+    }
+
+    public Recoveries recoveries() {
+        return recoveries;
+    }
+
+    /** See {@link Absences#ofFailedCalls}. */
+    public Blame ofFailedCalls(int node, long time) {
+        return absences.ofFailedCalls(node, time);
     }
 
     /** Those of the main branch. */
@@ -85,6 +113,9 @@ public final class Histories {
     /** What keeps an incident going, or else what it was about. */
     public Blame blame(Incident incident) {
         List<Integer> away = incident.absences().stream().filter(Absence::lasts).map(Absence::node).distinct().toList();
-        return away.isEmpty() ? Blame.of(incident.absences()) : blame(away);
+        Blame blame = away.isEmpty() ? Blame.of(incident.absences()) : blame(away);
+        // A shutdown does not explain why replicas had fallen behind before it.
+        boolean laggedFirst = incident.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
+        return laggedFirst && away.isEmpty() && blame.kind() == CauseKind.STOPPED ? Blame.NONE : blame;
     }
 }

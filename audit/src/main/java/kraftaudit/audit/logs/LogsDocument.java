@@ -32,10 +32,11 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
      * @param cause       the id of its entry in the catalogue
      * @param mayBeForged whether a client could have written its lines; then there is no advice
      * @param causeKind   as in a diagnosis
+     * @param lasts       whether it still stands when the node's log ends
      */
     public record TroubleEntry(Optional<String> clusterId, OptionalInt node, LogTrouble.Kind kind, Severity severity,
         String summary, Optional<String> cause, Optional<String> meaning, Optional<String> advice, boolean mayBeForged,
-        String causeKind, List<Integer> causeNodes) {
+        String causeKind, List<Integer> causeNodes, boolean lasts) {
     }
 
     /** @param settings the harmless ones of its last dump */
@@ -75,7 +76,7 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
         return new TroubleEntry(trouble.node().clusterId(), trouble.node().nodeId(), trouble.kind(), trouble.kind().severity(),
             English.sentences(List.of(LogWords.trouble(trouble))) + ".", trouble.cause().map(LogEvent::kind),
             known.map(KnownMessage::means), known.map(KnownMessage::advice).filter(any -> !trouble.mayBeForged()),
-            trouble.mayBeForged(), trouble.blame().kind().name(), trouble.blame().nodes());
+            trouble.mayBeForged(), trouble.blame().kind().name(), trouble.blame().nodes(), trouble.lasts());
     }
 
     private static NodeEntry entry(ChosenLogs.Node node) {

@@ -148,11 +148,10 @@ public final class PartitionsText {
                     + " or before."
                     : ""));
         }
-        List<String> dropped = analysis.textLogs().nodes().stream().flatMap(log -> log.truncations().stream())
-            .filter(cut -> cut.partition().equals(outlook.name()) && cut.offset() < cut.highWatermark())
-            .map(cut -> cut.offset() + " to " + (cut.highWatermark() - 1)).distinct().toList();
-        if (!dropped.isEmpty() && elections(outlook).isEmpty()) {
-            page.line(2, 4, "The text logs say that a replica dropped the committed offsets " + English.and(dropped) + ".");
+        List<String> dropped = LossWords.dropped(analysis.textLogs().nodes().stream().flatMap(log -> log.truncations().stream())
+            .filter(cut -> cut.partition().equals(outlook.name())).toList());
+        if (!dropped.isEmpty()) {
+            page.line(2, 4, "The text logs say that a replica dropped committed messages: " + English.and(dropped) + ".");
         }
         Stream.concat(outlook.replicas().stream(), outlook.earlier().stream())
             .filter(replica -> analysis.replicas().areExamined())

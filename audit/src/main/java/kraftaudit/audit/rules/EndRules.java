@@ -11,10 +11,12 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.start.NextStart;
+import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -26,12 +28,11 @@ import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
-import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 
-/** H11, H12 and part of H06: what has to be true at the end, whatever led there. */
+/** H11, H12 and parts of H03 and H06: what has to be true at the end, whatever led there. */
 final class EndRules {
     private static final long OUTLIVED_MS = 5_000;
 
@@ -92,8 +93,7 @@ final class EndRules {
         for (int id : Nodes.of(analysis).all()) {
             verdict.examined();
             NodeHistory node = Histories.of(analysis).node(id);
-            if (isLeftStopped(analysis, node)) {
-                reportStopped(node, verdict);
+            if (isLeftDown(analysis, node)) {
                 continue;
             }
             // Other rules report a node that the metadata log shows to be away, and a quorum without a leader.
@@ -108,28 +108,45 @@ final class EndRules {
         }
     }
 
-    /** The metadata log takes a recent shutdown for part of a restart. But {@code collect} found only this node stopped. */
-    private static boolean isLeftStopped(Analysis analysis, NodeHistory node) {
-        Nodes nodes = Nodes.of(analysis);
-        boolean inIncident = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream())
-            .anyMatch(absence -> absence.node() == node.id() && absence.lasts());
-        boolean starting = analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.current().stream())
-            .anyMatch(process -> process.ending().isEmpty());
-        return !inIncident && !starting && node.liveness().isKnownDown() && !nodes.quorum().hasNoLeader()
-            && node.last().filter(absence -> absence.cause() == CauseKind.STOPPED && absence.failedStarts().isEmpty()
-                && absence.ending().isPresent() && isOutlived(analysis, absence)).isPresent()
-            && nodes.all().stream().anyMatch(id -> analysis.replicas().states().signs(id)
-                .filter(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING)).isPresent());
+    /** The metadata log takes a recent shutdown for part of a restart. The end state is not sound until the node is back. */
+    static void leftDown(ClusterInput input, Verdict verdict) {
+        Analysis analysis = input.analysis();
+        Nodes.of(analysis).all().stream().map(Histories.of(analysis)::node).filter(node -> isLeftDown(analysis, node))
+            .forEach(node -> reportLeftDown(node, verdict));
     }
 
-    private static void reportStopped(NodeHistory node, Verdict verdict) {
+    private static boolean isLeftDown(Analysis analysis, NodeHistory node) {
+        Nodes nodes = Nodes.of(analysis);
+        Optional<Absence> shutdown = node.last().filter(absence -> absence.cause() == CauseKind.STOPPED)
+            .filter(absence -> absence.failedStarts().isEmpty() && isOutlived(analysis, absence));
+        if (shutdown.isEmpty() || nodes.quorum().hasNoLeader() || isInIncident(analysis, node)) {
+            return false;
+        }
+        if (Histories.of(analysis).isAnySeenRunning() && node.isLeftStopped() && node.liveness().isKnownDown()) {
+            return true;
+        }
+        boolean othersServe = nodes.brokers().stream().anyMatch(id -> id != node.id() && !nodes.liveness(id).mayBeDown());
+        boolean cannotStart = NextStart.of(analysis).problems().stream()
+            .anyMatch(problem -> problem.node() == node.id() && problem.effect() == Problem.Effect.REFUSES);
+        return othersServe && nodes.shutDown().contains(node.id()) && !cannotStart;
+    }
+
+    private static boolean isInIncident(Analysis analysis, NodeHistory node) {
+        return analysis.unplanned().stream().flatMap(incident -> incident.absences().stream())
+            .anyMatch(absence -> absence.node() == node.id() && absence.lasts());
+    }
+
+    private static void reportLeftDown(NodeHistory node, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         long time = node.last().orElseThrow().from();
-        String found = "node " + node.id() + " was shut down at " + TimeWords.second(time)
-            + ", and is still down while others run";
+        String found = "node " + node.id() + " was shut down at " + TimeWords.second(time) + node.starting()
+            .map(process -> ", and its start at " + LogWords.time(process.first()) + " has not finished")
+            .orElse(", and is still down while others run");
+        Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
+            + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, node.blame().kind()), IncidentWords.sentence(found)).about(ids)
-                .blaming(node.blame()).at(time).because(AbsenceWords.disk(node).stream().toList()).needs(Action.start(ids))));
+                .blaming(node.blame()).at(time).because(AbsenceWords.disk(node).stream().toList()).needs(next)));
     }
 
     /** Nodes that are stopped to be copied end together. */

@@ -207,7 +207,7 @@ final class IncidentAssessments {
         Set<Integer> stated = new HashSet<>(explained.get());
         for (Absence absence : incident.absences()) {
             if (absence.lasts() && absence.isUnheard()) {
-                add(actions, Type.CHECK, List.of(absence.node()), AbsenceWords.advice(absence.cause()));
+                add(actions, Type.CHECK, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
                 stated.add(absence.node());
             }
         }

@@ -147,7 +147,7 @@ final class LeaderAtEnd {
     }
 
     private static boolean hasFailingConnections(ClusterInput input) {
-        return LogTrouble.of(input.textLogs()).stream()
+        return LoggedTrouble.all(input).stream()
             .filter(trouble -> trouble.kind() == LogTrouble.Kind.ONGOING || trouble.kind() == LogTrouble.Kind.BLOCKED)
             .flatMap(trouble -> trouble.events().stream())
             .anyMatch(event -> event.is("NODE_UNREACHABLE") || event.role() == Role.BLOCKER);

@@ -19,11 +19,11 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
@@ -33,20 +33,15 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {
-    /** Errors that a process survives, but does not get over by itself. */
-    private static final List<String> LASTING = List.of("OUT_OF_MEMORY", "FAULT", "THREAD_DIED", "REPLICATION_FAILED",
-        "UNCLEANABLE", "FUTURE_TIMESTAMP", "NATIVE_LIBRARY", "DYNAMIC_SETTING_REFUSED");
     /** Rules that the catalogue names, and that find the very damage about which Kafka complains. */
     private static final Set<String> FILE_RULES = Set.of("I02", "R05");
     private static final String UNCONFIRMED = "The metadata log shows no crash and no unclean election that would explain it. "
         + "A text log alone proves no loss, because a client can forge its lines.";
-
-    /** How long brokers take to apply a record. */
-    private static final long APPLIED_WITHIN_MS = 1_000;
 
     private final ClusterInput input;
     private final Nodes nodes;
@@ -74,7 +69,7 @@ final class LoggedTrouble {
         ChangedAddresses.check(input, verdict);
         LoggedTrouble rule = new LoggedTrouble(input);
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());
-        for (LogTrouble trouble : LogTrouble.of(input.textLogs())) {
+        for (LogTrouble trouble : all(input)) {
             if (trouble.kind() == Kind.TRUNCATED) {
                 truncations.parts(trouble).forEach(part -> reportTruncation(part, truncations, verdict));
             } else if (trouble.kind() != Kind.VANISHED) {
@@ -84,9 +79,13 @@ final class LoggedTrouble {
         }
     }
 
+    static List<LogTrouble> all(ClusterInput input) {
+        return LogTrouble.of(input.textLogs(), Histories.of(input.analysis()).recoveries());
+    }
+
     /** The nodes whose text logs say why they do not work at the end. Nobody has to be sent to read those. */
     static Set<Integer> explainedNodes(ClusterInput input) {
-        return LogTrouble.of(input.textLogs()).stream()
+        return all(input).stream()
             .filter(trouble -> trouble.kind() == Kind.DOWN || trouble.kind() == Kind.BLOCKED)
             .filter(trouble -> !trouble.isCampaign() && !LogTrouble.isOutdated(input.cluster(), trouble.node()))
             .flatMap(trouble -> trouble.node().nodeId().stream().boxed()).collect(Collectors.toSet());
@@ -130,24 +129,32 @@ final class LoggedTrouble {
     private Optional<Urgency> urgency(LogTrouble trouble, boolean outdated) {
         return switch (trouble.kind()) {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
-            case BLOCKED -> {
-                if (hasNewCredential(trouble)) {
-                    yield Optional.of(Urgency.OVER);
-                }
-                yield Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
-            }
-            case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble)
-                && !hasNewCredential(trouble));
+            case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
+            case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
             case FAILED_EARLIER -> Optional.of(outdated || LogWords.isRestarted(trouble) ? Urgency.OVER : Urgency.UNCERTAIN);
-            case SURVIVED -> lasts(trouble) ? Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN
-                    : Urgency.AT_RISK)
-                : Optional.of(Urgency.OVER).filter(over -> !sameEvent.rootCauses(trouble, over).isEmpty()
-                    || isLoneStandstill(trouble));
+            case SURVIVED -> ofSurvived(trouble, outdated);
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
             case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN);
             case TRUNCATED, VANISHED -> Optional.empty();
         };
+    }
+
+    private Optional<Urgency> ofSurvived(LogTrouble trouble, boolean outdated) {
+        if (trouble.lasts()) {
+            return Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN : Urgency.AT_RISK);
+        }
+        boolean matters = trouble.ended() || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty() || isLoneStandstill(trouble);
+        return matters ? Optional.of(Urgency.OVER) : Optional.empty();
+    }
+
+    /** What the lines state. Heartbeats that keep failing are explained as they would be if the broker had been fenced. */
+    private Blame blame(LogTrouble trouble) {
+        LogEvent last = trouble.events().isEmpty() ? cause(trouble) : trouble.events().get(trouble.events().size() - 1);
+        if (trouble.kind() == Kind.ONGOING && last.is("HEARTBEAT_FAILED") && trouble.node().nodeId().isPresent()) {
+            return Histories.of(input.analysis()).ofFailedCalls(trouble.node().nodeId().getAsInt(), last.last().millis());
+        }
+        return trouble.blame();
     }
 
     private boolean isRunning(LogTrouble trouble) {
@@ -158,31 +165,12 @@ final class LoggedTrouble {
         return trouble.kind() == Kind.DOWN && trouble.node().nodeId().stream().anyMatch(id -> nodes.liveness(id).isKnownDown());
     }
 
-    private static boolean lasts(LogTrouble trouble) {
-        return trouble.node().current().filter(process -> process.ending().isEmpty()).filter(process -> trouble.events().stream()
-            .anyMatch(event -> LASTING.stream().anyMatch(event::is) && event.last().compareTo(process.first()) >= 0)).isPresent();
-    }
-
     /** A controller that only follows is missed by nobody when it stands still. */
     private boolean isLoneStandstill(LogTrouble trouble) {
         Histories histories = Histories.of(input.analysis());
         return trouble.events().get(0).is("STOOD_STILL") && trouble.node().nodeId().stream().anyMatch(id ->
             Stream.concat(histories.node(id).absences().stream(), histories.lostLeads().stream())
                 .noneMatch(absence -> absence.node() == id && absence.cause() == CauseKind.FROZEN));
-    }
-
-    /** Whether logins failed until somebody stored a credential, and not since. */
-    private boolean hasNewCredential(LogTrouble trouble) {
-        if (!trouble.events().stream().allMatch(event -> event.kind().endsWith("LOGIN_FAILED") && event.last().utc()
-            .isPresent())) {
-            return false;
-        }
-        long last = trouble.events().stream().mapToLong(event -> event.last().millis()).max().orElseThrow();
-        return input.analysis().journal().changes().stream().filter(change -> change.entity()
-            .kind() == kraftaudit.replay.state.Kind.USER)
-            .reduce((earlier, later) -> later).filter(change -> change.action() != kraftaudit.replay.state.Action.DELETED)
-            .filter(change -> change.at().timestamp() > last - APPLIED_WITHIN_MS
-                && trouble.node().last().millis() > last + APPLIED_WITHIN_MS).isPresent();
     }
 
     /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
@@ -216,7 +204,7 @@ final class LoggedTrouble {
             && (shared.isEmpty() || trouble.kind() != Kind.SURVIVED) && !sameEvent.isExplainedByFiles(trouble);
         Assessment assessment = stated(trouble, urgency, new Assessment.Joined(roots)).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
         if (!sameEvent.isExplainedByFiles(trouble)) {
-            assessment = assessment.blaming(trouble.blame());
+            assessment = assessment.blaming(blame(trouble));
         }
         if (trouble.kind() == Kind.TAILS_CUT) {
             return assessment.affecting(trouble.events().stream().flatMap(event -> event.field(Field.PARTITION).stream())

@@ -5,13 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.words.LossWords;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
@@ -38,18 +42,10 @@ final class LoggedTruncations {
 
         /** A sentence with the committed offsets that each partition dropped; none if the lines do not have them. */
         List<String> offsets() {
-            List<String> ranges = trouble.events().stream().flatMap(event -> range(event).stream()).distinct().toList();
+            Set<LogLine> lines = trouble.events().stream().map(LogEvent::line).collect(Collectors.toSet());
+            List<String> ranges = LossWords.dropped(trouble.node().truncations().stream()
+                .filter(cut -> lines.contains(cut.line())).toList());
             return ranges.isEmpty() ? List.of() : List.of("Dropped: " + String.join("; ", ranges) + ".");
-        }
-
-        private static Optional<String> range(LogEvent event) {
-            Optional<String> partition = event.field(Field.PARTITION);
-            Optional<String> from = event.field(Field.OFFSET);
-            Optional<String> highWatermark = event.field(Field.HIGH_WATERMARK).filter(text -> text.matches("[0-9]{1,18}"));
-            if (partition.isEmpty() || from.isEmpty() || highWatermark.isEmpty()) {
-                return Optional.empty();
-            }
-            return Optional.of(partition.get() + " offsets " + from.get() + " to " + (Long.parseLong(highWatermark.get()) - 1));
         }
 
         /** That of the losses of its incident. */

@@ -70,14 +70,15 @@ final class RepeatedTrouble {
     private static Assessment assess(Pattern pattern, List<Incident> incidents) {
         List<Absence> absences = incidents.stream().flatMap(incident -> incident.absences().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
-        return assess(pattern, absences, pattern.nodes().size() > 1 ? incidents.size() : absences.size(),
+        boolean together = absences.stream().map(Absence::node).distinct().count() > 1 && !pattern.nodes().isEmpty();
+        return assess(pattern, absences, together ? incidents.size() : absences.size(),
             new Assessment.Joined(List.copyOf(incidents)));
     }
 
     private static Assessment assess(Pattern pattern, List<Absence> absences, int times, Object rootCause) {
         String who = pattern.nodes().isEmpty() ? "the active controller" : Names.nodes("node", pattern.nodes());
         String summary = absences.size() == 1 && pattern.nodes().isEmpty() ? once(pattern, absences.get(0))
-            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(absences) + ".";
+            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(pattern, absences) + ".";
         Blame blame = Blame.of(absences);
         Assessment assessment = Assessment.of(Urgency.OVER, rootCause, English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
@@ -118,12 +119,13 @@ final class RepeatedTrouble {
         return ", for " + longest + (known.length > 1 ? " each" : "");
     }
 
-    private static String list(List<Absence> absences) {
+    private static String list(Pattern pattern, List<Absence> absences) {
+        boolean ofOneNode = absences.stream().allMatch(absence -> pattern.nodes().equals(List.of(absence.node())));
         long first = absences.get(0).from();
         List<String> items = new ArrayList<>();
         for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
             String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
-            items.add("node " + absence.node() + " at " + time);
+            items.add((ofOneNode ? "" : "node " + absence.node() + " ") + "at " + time);
         }
         if (absences.size() > LISTED) {
             items.add(absences.size() - LISTED + " more");

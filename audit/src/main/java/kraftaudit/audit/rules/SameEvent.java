@@ -39,6 +39,8 @@ final class SameEvent {
     private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
     /** Errors that no incident brings about. */
     private static final Set<String> OF_CLIENTS = Set.of("CLIENT_LOGIN_FAILED", "DENIED", "OLD_CLIENT", "WRONG_PROTOCOL");
+    /** An error that is still repeated this long after an incident is trouble of its own. */
+    private static final long AFTERMATH_MS = 10_000;
 
     private final Analysis analysis;
     private final Nodes nodes;
@@ -98,22 +100,26 @@ final class SameEvent {
         if (OF_CLIENTS.contains(event.kind())) {
             return false;
         }
+        if (event.is("BROKER_FENCED") && analysis.last().timestamp() >= event.last().millis()) {
+            // The metadata log has the same event, and what became of the broker.
+            return true;
+        }
         boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty() || analysis.health().episodes()
             .stream().anyMatch(episode -> episode.lasts() && episode.type() == Episode.Type.BROKER_DOWN);
         return nodeDown || rootCauses(trouble, Urgency.AT_RISK).isEmpty()
-            && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident));
+            && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
     }
 
     /** Whether its errors were all logged during incidents that are over. */
     boolean passedWithIncidents(LogTrouble trouble) {
         return trouble.events().stream().allMatch(event -> analysis.unplanned().stream()
-            .anyMatch(incident -> !incident.lasts() && endsDuring(event, incident)));
+            .anyMatch(incident -> !incident.lasts() && endsDuring(event, incident, Absences.SLACK_MS)));
     }
 
-    private static boolean endsDuring(LogEvent event, Incident incident) {
+    private static boolean endsDuring(LogEvent event, Incident incident, long aftermath) {
         long last = event.last().millis();
         return incident.from().timestamp() - Absences.SLACK_MS <= last
-            && (incident.lasts() || last <= incident.until().timestamp() + Absences.SLACK_MS);
+            && (incident.lasts() || last <= incident.until().timestamp() + aftermath);
     }
 
     /** Whether the log only says that the node gave up, is waiting or cannot log in, and the files show why. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
@@ -35,7 +36,18 @@ public final class AbsenceWords {
     /** A sentence on how we know the cause, unless a line of the text log states it. */
     public static Optional<String> evidence(Absence absence) {
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
+        Optional<LogLine> reported = absence.reported().map(LogEvent::line);
+        if (absence.culprit() != absence.node()) {
+            return calls.map(line -> "Node " + absence.culprit() + " won an election while the calls to it timed out, so "
+                + "its own calls got through (" + line + ").");
+        }
         return switch (absence.cause()) {
+            case DISK_REPLACED -> Optional.of("It registered with none of its former directory ids, so it had to fetch all its "
+                + "replicas again.");
+            case DISK_RESTORED -> reported.map(line -> "It had shut down completely, but its next start found no sign of that ("
+                + line + "). A copy of the log directory without its hidden files looks the same.");
+            case POWER_LOSS -> reported.map(line -> "Its text log shows no shutdown, and its next start found several damaged "
+                + "segments (" + line + ").");
             case KILLED -> Optional.of(absence.ending().map(ending -> "Its text log shows no shutdown and no error after "
                 + ending.line())
                 .orElse("Its text log ends without a shutdown or an error, and " + calls
@@ -67,7 +79,7 @@ public final class AbsenceWords {
         return switch (cause) {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
             case FROZEN -> "Look at the host, the garbage collector and the disk.";
-            case CUT_OFF -> "Look at the network between this node and the controllers.";
+            case CUT_OFF -> "Look at the network between this node and the controllers, in both directions.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
             case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
             default -> "Look at the host, the garbage collector, the disk and the network.";
@@ -83,6 +95,16 @@ public final class AbsenceWords {
     private static Optional<String> predicate(Absence absence) {
         if (absence.cause() == CauseKind.KILLED) {
             return Optional.of("was killed");
+        }
+        if (absence.cause() == CauseKind.POWER_LOSS) {
+            return Optional.of("lost power");
+        }
+        if (absence.hasOtherDisk()) {
+            return Optional.of(absence.cause() == CauseKind.DISK_REPLACED ? "went down and came back with a new disk"
+                : "was shut down and came back with an older copy of the disk");
+        }
+        if (absence.culprit() != absence.node()) {
+            return Optional.of("could not reach the active controller, node " + absence.culprit());
         }
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");

@@ -7,6 +7,7 @@ import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.reader.node.MessageCount;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 
@@ -19,12 +20,17 @@ public final class LossWords {
     public static String of(Incident incident, Replicas replicas) {
         List<Episode> elections = incident.of(Episode.Type.UNCLEAN_ELECTION);
         List<MessageLoss> losses = elections.stream().map(replicas::loss).toList();
-        List<String> dropped = elections.stream().flatMap(election -> replicas.dropped(election).stream())
-            .map(cut -> cut.partition() + " offsets " + cut.offset() + " to " + (cut.highWatermark() - 1)).distinct().toList();
+        List<String> dropped = dropped(elections.stream().flatMap(election -> replicas.dropped(election).stream()).toList());
         if (!dropped.isEmpty() && losses.stream().allMatch(loss -> loss.atLeast() == 0 && loss.atMost().isEmpty())) {
             return "the text logs show that committed messages were lost: " + Names.some(dropped.stream());
         }
         return replicas.areExamined() ? of(losses) : "how many messages were lost is unknown without the partition folders";
+    }
+
+    /** Such as {@code orders-3 offsets 248 to 327}, for each truncation that dropped committed offsets. */
+    public static List<String> dropped(List<NodeLog.Truncation> truncations) {
+        return truncations.stream().filter(cut -> cut.offset() < cut.highWatermark())
+            .map(cut -> cut.partition() + " offsets " + cut.offset() + " to " + (cut.highWatermark() - 1)).distinct().toList();
     }
 
     /** The sum of some losses, and which copies still have the messages. */

@@ -26,7 +26,7 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
                 case "ONGOING" -> "AT_RISK";
                 case "TRUNCATED" -> "LOST";
                 case "UNRECOGNIZED", "TAILS_CUT" -> "UNCERTAIN";
-                default -> "OVER";
+                default -> trouble.path("lasts").asBoolean() ? "AT_RISK" : "OVER";
             };
             List<Integer> nodes = new ArrayList<>();
             trouble.path("causeNodes").forEach(node -> nodes.add(node.asInt()));

@@ -68,7 +68,7 @@ public final class Incidents {
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
         Absences absences = Absences.of(history, logs);
-        Notices notices = new Notices(absences);
+        Notices notices = new Notices(absences, changes);
         Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
             new Intent(history, quorum, absences.terms(), notices));
         incidents.brokersAndPartitions(health);
@@ -144,7 +144,7 @@ public final class Incidents {
         flaps.addAll(flaps(downs));
         List<EpisodeGroup> lagging = new ArrayList<>();
         for (EpisodeGroup group : downs) {
-            if (Routine.isHarmless(group, end) && !flaps.contains(group)) {
+            if (Routine.isHarmless(group, end) && !flaps.contains(group) && !intent.isStillUnheard(group.down())) {
                 harmless.add(group);
             } else if (metLaggingFollower(group)) {
                 lagging.add(group.only(Routine::lacksTwo));

@@ -60,6 +60,11 @@ final class Intent {
         return episode -> abrupt.stream().anyMatch(absence -> isPartOf(episode, absence));
     }
 
+    /** The fencing of a broker that leads nothing looks like a shutdown, even if the broker froze or was cut off. */
+    boolean isStillUnheard(Episode down) {
+        return down.lasts() && notices.absence(down).filter(Absence::isUnheard).isPresent();
+    }
+
     private boolean isPartOf(Episode episode, Absence absence) {
         boolean follows = episode.trigger().node() == absence.node() && episode.trigger().at().equals(absence.notice().at());
         return follows || notices.absence(episode).filter(own -> Notices.isBrokerOf(absence, own)).isPresent();

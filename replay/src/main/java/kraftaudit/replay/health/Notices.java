@@ -1,6 +1,7 @@
 package kraftaudit.replay.health;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +10,34 @@ import java.util.OptionalLong;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.state.Brokers;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.Kind;
+import kraftaudit.replay.state.Value;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
     private final Absences absences;
+    /** The registrations of brokers that had none of their former log directories. */
+    private final List<Change> newDisks;
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
 
-    Notices(Absences absences) {
+    Notices(Absences absences, List<Change> changes) {
         this.absences = absences;
+        newDisks = changes.stream().filter(Notices::replacesAllDisks).toList();
+    }
+
+    private static boolean replacesAllDisks(Change change) {
+        return change.entity().kind() == Kind.BROKER && change.has(Brokers.INCARNATION) && change.has(Brokers.LOG_DIRS)
+            && change.of(Brokers.LOG_DIRS).before() instanceof Value.Names before && !before.names().isEmpty()
+            && change.of(Brokers.LOG_DIRS).after() instanceof Value.Names after && !after.names().isEmpty()
+            && Collections.disjoint(before.names(), after.names());
+    }
+
+    private boolean endsWithNewDisks(Episode episode) {
+        return episode.type() == Episode.Type.BROKER_DOWN && episode.wasEndedBy(Cause.Type.UNFENCED) && newDisks.stream()
+            .anyMatch(change -> change.entity().nodeId() == episode.node() && change.at().offset() >= episode.from().offset()
+                && change.at().offset() <= episode.ended().orElseThrow().at().offset());
     }
 
     /** Empty unless the episode is about a node that was away. */
@@ -26,8 +47,8 @@ final class Notices {
             return Optional.empty();
         }
         OptionalLong back = episode.ended().stream().mapToLong(Cause::time).findFirst();
-        return explained.computeIfAbsent(episode,
-            any -> Optional.of(absences.explain(new Notice(episode.node(), type.get(), episode.from(), back))));
+        return explained.computeIfAbsent(episode, any -> Optional.of(absences.explain(
+            new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode)))));
     }
 
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */

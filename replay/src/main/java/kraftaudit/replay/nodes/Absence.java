@@ -10,33 +10,46 @@ import kraftaudit.replay.cluster.LogEvent;
 /**
  * One time when a node was away, from the metadata log and its own text logs together.
  *
+ * @param culprit      the node at which the cause lies. That is the node itself, unless nobody could reach the active controller
  * @param lostTerm     its term as leader of the quorum, if that broke off when it went away
  * @param ending       how the process that was serving ended
  * @param failedStarts the starts that failed while it was away
- * @param reported     the line that shows the cause, if the process went on
+ * @param reported     the line that shows the cause, if the process went on or the next one logged it
  * @param calls        the failed calls from or to the node that show the cause
  */
-public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, Optional<Ending> ending, List<Ending> failedStarts,
-                      Optional<LogEvent> reported, Optional<FailedCalls> calls) {
+public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term> lostTerm, Optional<Ending> ending,
+                      List<Ending> failedStarts, Optional<LogEvent> reported, Optional<FailedCalls> calls) {
     public Absence {
         failedStarts = List.copyOf(failedStarts);
     }
 
     static Absence unexplained(Notice notice, Optional<Term> lostTerm) {
-        return new Absence(notice, CauseKind.NOT_SHOWN, lostTerm, Optional.empty(), List.of(), Optional.empty(),
+        return new Absence(notice, CauseKind.NOT_SHOWN, notice.node(), lostTerm, Optional.empty(), List.of(), Optional.empty(),
             Optional.empty());
     }
 
     Absence as(CauseKind kind) {
-        return new Absence(notice, kind, lostTerm, ending, failedStarts, reported, calls);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, calls);
+    }
+
+    Absence endedBy(Optional<Ending> end, List<Ending> failed) {
+        return new Absence(notice, cause, culprit, lostTerm, end, failed, reported, calls);
     }
 
     Absence reportedAs(CauseKind kind, LogEvent event) {
-        return new Absence(notice, kind, lostTerm, ending, failedStarts, Optional.of(event), calls);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, Optional.of(event), calls);
     }
 
     Absence shownAs(CauseKind kind, FailedCalls failed) {
-        return new Absence(notice, kind, lostTerm, ending, failedStarts, reported, Optional.of(failed));
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, Optional.of(failed));
+    }
+
+    Absence causedBy(int other) {
+        return new Absence(notice, cause, other, lostTerm, ending, failedStarts, reported, calls);
+    }
+
+    public Blame blame() {
+        return new Blame(cause, List.of(culprit));
     }
 
     public int node() {
@@ -56,6 +69,11 @@ public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, O
         return cause == CauseKind.FROZEN || cause == CauseKind.CUT_OFF || cause == CauseKind.SLOW_NETWORK;
     }
 
+    /** Whether the node came back with other files than it had left. */
+    public boolean hasOtherDisk() {
+        return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
+    }
+
     /** When it began. A leader was away from its last record on, and other nodes are only missed some seconds late. */
     public long from() {
         return lostTerm.map(Term::last).orElse(notice.time());
@@ -69,6 +87,7 @@ public record Absence(Notice notice, CauseKind cause, Optional<Term> lostTerm, O
 
     /** Whether something shows that it was not part of planned work. */
     public boolean isAbrupt() {
-        return ending.map(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure()).orElse(lostTerm.isPresent());
+        return hasOtherDisk()
+            || ending.map(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure()).orElse(lostTerm.isPresent());
     }
 }

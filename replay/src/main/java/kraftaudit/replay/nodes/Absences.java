@@ -51,8 +51,18 @@ public final class Absences {
 
     public Absence explain(Notice notice) {
         Absence open = Absence.unexplained(notice, lostTerm(notice));
-        return told(notice).map(log -> explain(open, log)).filter(Absences::isTold).findFirst()
+        Absence absence = told(notice).map(log -> explain(open, log)).filter(Absences::isTold).findFirst()
             .orElseGet(() -> ended(open, Optional.empty(), List.of()));
+        // A disk is often replaced because it has failed, and then that is the cause.
+        boolean halted = absence.ending().filter(Ending::isFailure).isPresent();
+        return notice.newDisks() && !halted ? absence.as(CauseKind.DISK_REPLACED) : absence;
+    }
+
+    /** Why the calls of a node to the active controller failed at a time, whether or not it was fenced for that. */
+    public Blame ofFailedCalls(int node, long time) {
+        Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, time, false), OptionalLong.empty());
+        Absence open = Absence.unexplained(notice, Optional.empty());
+        return stalls.byNetwork(open, time).orElse(open).blame();
     }
 
     /** What became of a node at the end of its own copy, if the files show that it went away. */
@@ -138,7 +148,7 @@ public final class Absences {
         // A fatal error can lead to a controlled shutdown, and a missing file can hide the lines of one.
         Optional<Ending> telling = ending.filter(end -> !asked || end.stated().isPresent());
         CauseKind cause = telling.map(CauseKind::of).orElse(asked ? CauseKind.STOPPED : CauseKind.NOT_SHOWN);
-        return new Absence(open.notice(), cause, open.lostTerm(), telling, failedStarts, Optional.empty(), Optional.empty());
+        return open.endedBy(telling, failedStarts).as(cause);
     }
 
     private static Absence left(Absence open, NodeLog log) {
@@ -150,7 +160,9 @@ public final class Absences {
             ? vanishedAround(serving.get(), notice, log) : isIn(end, from - SLACK_MS, Math.max(until, from + SLACK_MS)));
         long away = ending.map(end -> end.at().millis()).orElse(from);
         List<KafkaProcess> others = log.processes().stream().filter(process -> process != serving.orElse(null)).toList();
-        return ended(open, ending, failures(others, away, until));
+        Absence left = ended(open, ending, failures(others, away, until));
+        return ending.filter(any -> !open.lasts()).flatMap(end -> Comeback.after(end, log))
+            .map(found -> left.reportedAs(found.disk(), found.shownBy())).orElse(left);
     }
 
     /** Its last line can be long before its end, but its successor has to be the process with which the node came back. */

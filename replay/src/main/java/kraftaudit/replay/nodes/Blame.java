@@ -24,6 +24,6 @@ public record Blame(CauseKind kind, List<Integer> nodes) {
 
     /** What lies behind some absences. */
     public static Blame of(List<Absence> absences) {
-        return worst(absences.stream().map(absence -> new Blame(absence.cause(), List.of(absence.node()))).toList());
+        return worst(absences.stream().map(Absence::blame).toList());
     }
 }

@@ -24,7 +24,7 @@ public enum CauseKind {
     DISK_REPLACED,
     DISK_RESTORED,
     OUT_OF_MEMORY,
-    /** The process may not open more files. */
+    /** The process may not open more files, or write larger ones. */
     FILE_LIMIT,
     SETTING,
     CREDENTIAL,
@@ -35,7 +35,7 @@ public enum CauseKind {
     private static final Map<CauseKind, Set<String>> MESSAGES = Map.of(
         KILLED, Set.of("SERVICE_KILLED"),
         FROZEN, Set.of("GC_PAUSE", "STOOD_STILL"),
-        FILE_LIMIT, Set.of("TOO_MANY_FILES"),
+        FILE_LIMIT, Set.of("TOO_MANY_FILES", "FILE_TOO_LARGE"),
         DISK_FULL, Set.of("DISK_FULL"),
         DISK_ERROR, Set.of("DISK_ERROR", "READ_ONLY_DISK", "LOG_DIR_ERROR"),
         OUT_OF_MEMORY, Set.of("OUT_OF_MEMORY", "JVM_OUT_OF_MEMORY", "OOM_KILLED"),

@@ -81,6 +81,22 @@ final class Contacts {
         return own.stream().findFirst().filter(any -> connected && othersMiss(leader, node, time));
     }
 
+    /**
+     * The calls that show the leader to be cut off in one direction: it won its election while the calls of several nodes to it
+     * timed out, they still do, and no call to another controller does.
+     */
+    Optional<FailedCalls> oneWay(int node, int leader, long elected, long time) {
+        List<Call> timeouts = all.stream().filter(call -> call.isToController() && call.failed().timedOut())
+            .filter(call -> call.failed().peer() >= 0 && call.failed().first().millis() < time)
+            .filter(call -> call.failed().last().millis() > elected - REPEATED_WITHIN_MS).toList();
+        boolean onlyToLeader = timeouts.stream().allMatch(call -> call.failed().peer() == leader && call.caller() != leader);
+        long missedIt = timeouts.stream().filter(call -> call.goesOnAt(elected)).map(Call::caller).distinct().count();
+        if (!onlyToLeader || missedIt < 2) {
+            return Optional.empty();
+        }
+        return timeouts.stream().filter(call -> call.caller() == node && call.goesOnAt(time)).map(Call::failed).findFirst();
+    }
+
     private boolean othersMiss(int peer, int except, long time) {
         return all.stream().anyMatch(call -> call.caller() != except && call.isToController()
             && call.failed().peer() == peer && call.goesOnAt(time));

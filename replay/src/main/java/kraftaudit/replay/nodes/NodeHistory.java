@@ -16,10 +16,11 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
  * @param last       why it is away at the end, if the files show that
  * @param liveness   what its log directories and the metadata show about its process
  * @param unanswered what only the text logs show about it
+ * @param starting   its last process, if that has neither finished starting nor ended
  * @param disk       what happened to its disk; {@link CauseKind#NOT_SHOWN} if nothing is known to
  */
 public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last, Liveness liveness,
-                          Optional<Unanswered> unanswered, CauseKind disk) {
+                          Optional<Unanswered> unanswered, Optional<KafkaProcess> starting, CauseKind disk) {
     public NodeHistory {
         absences = List.copyOf(absences);
     }
@@ -36,7 +37,9 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         CauseKind disk = signs.filter(any -> down).map(copy -> disk(copy, liveness, logs)).orElse(CauseKind.NOT_SHOWN);
         Optional<Absence> last = own.stream().filter(absence -> absence.lasts() && absence.cause().isShown()).findFirst()
             .or(() -> absences.atEnd(id).filter(absence -> liveness != Liveness.STOPPED_CLEANLY || absence.ending().isPresent()));
-        return new NodeHistory(id, own, last, liveness, unanswered, disk);
+        Optional<KafkaProcess> starting = logs.ofNode(id).stream().flatMap(log -> log.current().stream())
+            .filter(process -> process.startSeen() && process.ready().isEmpty() && process.ending().isEmpty()).findFirst();
+        return new NodeHistory(id, own, last, liveness, unanswered, starting, disk);
     }
 
     private static boolean wasAliveAfter(NodeSigns copy, long time) {
@@ -64,10 +67,18 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
                 && !copy.has(Sign.SOME_DISK_CLOSED));
     }
 
-    /** Why it is down at the end. After a shutdown, only its text log shows that no start has failed. */
+    /** Why it is down at the end. A shutdown is the cause only if its text log shows that no start has been tried since. */
     public Blame blame() {
-        CauseKind cause = last.filter(absence -> absence.cause() != CauseKind.STOPPED || absence.ending().isPresent())
-            .map(Absence::cause).orElse(CauseKind.NOT_SHOWN);
-        return new Blame(disk.isShown() ? disk : cause, List.of(id));
+        if (disk.isShown()) {
+            return new Blame(disk, List.of(id));
+        }
+        return last.filter(absence -> absence.cause() != CauseKind.STOPPED || isLeftStopped()).map(Absence::blame)
+            .orElse(new Blame(CauseKind.NOT_SHOWN, List.of(id)));
+    }
+
+    /** Whether its text log ends with a shutdown. */
+    public boolean isLeftStopped() {
+        return starting.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)
+            .filter(absence -> absence.ending().isPresent() && absence.failedStarts().isEmpty()).isPresent();
     }
 }

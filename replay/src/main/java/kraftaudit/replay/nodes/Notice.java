@@ -6,10 +6,15 @@ import kraftaudit.replay.state.Origin;
 /**
  * What the metadata log alone says about a time when a node, or one of its log directories, was away.
  *
- * @param at   the record that shows it
- * @param back when it was over, in milliseconds since 1970; empty if it lasts when the log ends
+ * @param at       the record that shows it
+ * @param back     when it was over, in milliseconds since 1970; empty if it lasts when the log ends
+ * @param newDisks whether the broker came back with none of the log directories that it had before
  */
-public record Notice(int node, Type type, Origin at, OptionalLong back) {
+public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks) {
+    Notice(int node, Type type, Origin at, OptionalLong back) {
+        this(node, type, at, back, false);
+    }
+
     /** How it shows. */
     public enum Type {
         CONTROLLED_SHUTDOWN,

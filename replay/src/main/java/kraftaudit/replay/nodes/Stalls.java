@@ -90,14 +90,16 @@ final class Stalls {
     }
 
     /** A controller that is too busy to answer looks like a broken network to its callers. */
-    private Optional<Absence> byNetwork(Absence open, long time) {
+    Optional<Absence> byNetwork(Absence open, long time) {
         int begun = Sorted.first(terms.size(), i -> terms.get(i).elected() > time);
         if (begun == 0 || wasBusy(terms.get(begun - 1), time) && !contacts.failsToGreet(open.node(), time)) {
             return Optional.empty();
         }
         int leader = terms.get(begun - 1).leader();
-        return contacts.delay(open.node(), leader, time, isStruggle(time))
-            .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls))
+        return contacts.oneWay(open.node(), leader, terms.get(begun - 1).elected(), time)
+            .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls).causedBy(leader))
+            .or(() -> contacts.delay(open.node(), leader, time, isStruggle(time))
+                .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> contacts.isolation(open.node(), leader, time).map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
     }
 

@@ -3,8 +3,12 @@ package kraftaudit.replay.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
@@ -16,6 +20,7 @@ import kraftaudit.replay.cluster.TextLogs;
  */
 public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> corrected, FailedCalls calls) {
     private static final String ADVERTISED = "advertised.listeners";
+    private static final Pattern VOTER = Pattern.compile("([0-9]+)@([^:\\[]+)(:[0-9]+)");
 
     /** Those of all nodes whose time zone is known. */
     public static List<WrongAddress> of(TextLogs logs) {
@@ -44,6 +49,32 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
             .filter(calls -> corrected.isPresent()
                 || process.ending().isEmpty() && log.last().millis() - calls.last().millis() < Unanswered.RETRY_MS)
             .map(calls -> new WrongAddress(node, process, corrected, calls));
+    }
+
+    /**
+     * The failed calls of a start that never finished, if they went to another address of a controller than the one with which
+     * the node started afterwards.
+     */
+    public static Optional<LogEvent> calledBy(KafkaProcess process, NodeLog log) {
+        if (!process.startSeen() || process.ready().isPresent()) {
+            return Optional.empty();
+        }
+        List<String> voters = log.processes().stream()
+            .filter(later -> later.first().compareTo(process.first()) > 0 && later.ready().isPresent()).findFirst()
+            .flatMap(KafkaProcess::settings).map(settings -> settings.list("controller.quorum.voters")).orElse(List.of());
+        return log.events().stream().filter(event -> event.is("NODE_UNREACHABLE"))
+            .filter(event -> event.first().compareTo(process.first()) >= 0 && event.last().compareTo(process.last()) <= 0)
+            .filter(event -> voters.stream().anyMatch(voter -> missed(event, voter))).findFirst();
+    }
+
+    /** @param voter such as {@code 1@host:9093}. Java prints an address as {@code host/10.0.0.1:9093} */
+    private static boolean missed(LogEvent call, String voter) {
+        Matcher parts = VOTER.matcher(voter);
+        if (!parts.matches() || !call.field(Field.NODE).equals(Optional.of(parts.group(1)))) {
+            return false;
+        }
+        return call.field(Field.ADDRESS)
+            .filter(address -> !address.contains(parts.group(2)) || !address.endsWith(parts.group(3))).isPresent();
     }
 
     private static boolean differ(KafkaProcess earlier, KafkaProcess later) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Recoveries;
+import kraftaudit.replay.nodes.WrongAddress;
 
 /**
  * Something in a node's text logs that an operator has to know. The headline of {@code logs} and the rules of the audit both
@@ -33,8 +36,10 @@ import kraftaudit.replay.nodes.CauseKind;
  *
  * @param endings of consecutive processes, if it is about how they ended
  * @param events  if it is about what a running process reported; of one kind, unless they are not recognised
+ * @param blame   its cause, as far as the text logs show it
+ * @param ended   whether the process could not work, and something shows that the reason has been removed
  */
-public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events) {
+public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame, boolean ended) {
     /** Trouble is still going on if it was repeated this shortly before the log ends. */
     private static final long RECENT = 60_000;
     /** A node that has waited for the quorum this long is stuck. */
@@ -50,6 +55,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     private static final List<String> SERIOUS = List.of("OOM_KILLED", "SERVICE_KILLED", "OUT_OF_MEMORY", "LOG_DIR_ERROR", "FAULT",
         "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "STOOD_STILL", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE",
         "REPLICATION_FAILED", "DYNAMIC_SETTING_REFUSED", "UNCLEANABLE", "FUTURE_TIMESTAMP");
+    /** Errors that a process survives, but does not get over by itself. */
+    private static final List<String> LASTING = List.of("OUT_OF_MEMORY", "FAULT", "THREAD_DIED", "REPLICATION_FAILED",
+        "UNCLEANABLE", "FUTURE_TIMESTAMP", "NATIVE_LIBRARY", "DYNAMIC_SETTING_REFUSED");
     /** Messages that say that another node, or the quorum, does not answer. */
     private static final List<String> ABOUT_PEERS = List.of("NODE_UNREACHABLE", "UNKNOWN_HOST", "HEARTBEAT_FAILED", "RAFT_ERROR",
         "BROKER_FENCED", "LEADER_RESIGNED", "NOT_ENOUGH_REPLICAS");
@@ -57,6 +65,24 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     public LogTrouble {
         endings = List.copyOf(endings);
         events = List.copyOf(events);
+    }
+
+    /** Trouble whose own lines show its cause, if anything does. */
+    public LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events) {
+        this(kind, node, endings, events, at(node, cause(endings, events).map(CauseKind::of)
+            .orElseGet(() -> CauseKind.of(endings.get(0)))), false);
+    }
+
+    private static Blame at(NodeLog node, CauseKind cause) {
+        return new Blame(cause, node.nodeId().stream().boxed().toList());
+    }
+
+    private LogTrouble blaming(Blame other) {
+        return new LogTrouble(kind, node, endings, events, other, ended);
+    }
+
+    private LogTrouble asEnded() {
+        return new LogTrouble(kind, node, endings, events, blame, true);
     }
 
     /** The kinds of trouble, the most urgent first. */
@@ -93,31 +119,57 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The trouble of all nodes, the most urgent first. */
     public static List<LogTrouble> of(TextLogs logs) {
-        return logs.nodes().stream().flatMap(node -> of(node).stream()).filter(trouble -> !trouble.hasPeerStarted(logs))
-            .sorted(Comparator.comparing(LogTrouble::kind)).toList();
+        return of(logs, new Recoveries(logs, OptionalLong.empty()));
     }
 
-    /** Whether it is about nodes that could not be reached, and each of them has finished a start since. */
-    private boolean hasPeerStarted(TextLogs logs) {
-        return kind == Kind.ONGOING && events.stream().allMatch(event -> event.is("NODE_UNREACHABLE") && event.last().utc()
-            .isPresent()
-            && logs.nodes().stream().filter(peer -> peer.nodeId().isPresent() && peer.last().utc().isPresent()
-                    && event.field(Field.NODE).equals(Optional.of(Integer.toString(peer.nodeId().getAsInt()))))
-                .flatMap(peer -> peer.current().flatMap(KafkaProcess::ready).stream())
-                .anyMatch(ready -> ready.compareTo(event.last()) > 0));
+    /** The same, with what other sources show to be over. */
+    @SuppressWarnings("exports")
+    public static List<LogTrouble> of(TextLogs logs, Recoveries recoveries) {
+        return logs.nodes().stream().flatMap(node -> of(node, recoveries).stream())
+            .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withOthersKilled(logs) : trouble)
+            .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())).toList();
     }
 
-    /** The kind of its cause, as far as this text log shows it. */
-    public Blame blame() {
-        CauseKind cause = cause().map(CauseKind::of).orElseGet(() -> CauseKind.of(endings.get(0)));
-        return new Blame(cause, node.nodeId().stream().boxed().toList());
+    /** Processes that vanish together have one cause. */
+    private LogTrouble withOthersKilled(TextLogs logs) {
+        List<Integer> together = logs.nodes().stream()
+            .filter(other -> other == node || other.clusterId().equals(node.clusterId()) && vanishedMeanwhile(other))
+            .flatMap(other -> other.nodeId().stream().boxed()).toList();
+        return blaming(new Blame(blame.kind(), together));
     }
 
-    /** The trouble of one node. */
+    /** Whether a process of another node had vanished too, and neither node had started again. */
+    private boolean vanishedMeanwhile(NodeLog other) {
+        LogTime gone = endings.get(endings.size() - 1).at();
+        return gone.utc().isPresent() && other.processes().stream().flatMap(process -> process.ending().stream())
+            .filter(ending -> ending.kind() == Ending.Kind.VANISHED && ending.at().utc().isPresent())
+            .anyMatch(ending -> ending.at().millis() < nextStart(node, gone) && gone.millis() < nextStart(other, ending.at()));
+    }
+
+    private static long nextStart(NodeLog log, LogTime after) {
+        return log.processes().stream().map(KafkaProcess::first).filter(start -> start.compareTo(after) > 0)
+            .mapToLong(LogTime::millis).min().orElse(after.millis());
+    }
+
+    /** Whether it still stands when the node's log ends. */
+    public boolean lasts() {
+        if (kind != Kind.SURVIVED) {
+            return kind == Kind.DOWN || kind == Kind.BLOCKED || kind == Kind.ONGOING;
+        }
+        return node.current().filter(process -> process.ending().isEmpty()).filter(process -> events.stream()
+            .anyMatch(event -> LASTING.stream().anyMatch(event::is) && event.last().compareTo(process.first()) >= 0)).isPresent();
+    }
+
+    /** The trouble of one node, as far as its own log shows it. */
     public static List<LogTrouble> of(NodeLog node) {
+        return of(new TextLogs(List.of(node), List.of()));
+    }
+
+    private static List<LogTrouble> of(NodeLog node, Recoveries recoveries) {
         List<LogTrouble> found = new ArrayList<>(failures(node));
+        found.addAll(misdirectedStarts(node));
         List<LogEvent> blockers = node.current().filter(process -> process.ending().isEmpty())
-            .map(process -> blockers(node, process)).orElse(List.of());
+            .map(process -> blockers(node, process, recoveries)).orElse(List.of());
         byKind(withoutSymptoms(blockers)).forEach(same -> found.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
         List<LogEvent> truncations = node.events().stream().filter(event -> event.is("TRUNCATED_BELOW_HIGH_WATERMARK")).toList();
         if (!truncations.isEmpty()) {
@@ -132,9 +184,12 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty())
             .filter(event -> !blockers.contains(event) && !belongsToFailure(node, event))
             .sorted(Comparator.comparingInt(LogTrouble::rank)).toList();
-        byKind(survived).forEach(same -> found.add(new LogTrouble(Kind.SURVIVED, node, List.of(), same)));
+        for (List<LogEvent> same : byKind(survived)) {
+            LogTrouble trouble = new LogTrouble(Kind.SURVIVED, node, List.of(), same);
+            found.add(recoveries.haveEnded(node, same.get(same.size() - 1)) ? trouble.asEnded() : trouble);
+        }
         if (blockers.isEmpty()) {
-            found.addAll(recent(node));
+            found.addAll(recent(node, recoveries));
         }
         List<Ending> vanished = node.processes().stream().flatMap(process -> process.ending().stream())
             .filter(ending -> ending.kind() == Ending.Kind.VANISHED).toList();
@@ -166,6 +221,10 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The line that says most about it; empty for processes that vanished. */
     public Optional<LogEvent> cause() {
+        return cause(endings, events);
+    }
+
+    private static Optional<LogEvent> cause(List<Ending> endings, List<LogEvent> events) {
         if (endings.isEmpty()) {
             return Optional.of(longest(events));
         }
@@ -199,10 +258,10 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return ABOUT_PEERS.stream().anyMatch(event::is);
     }
 
-    private static List<LogTrouble> recent(NodeLog node) {
+    private static List<LogTrouble> recent(NodeLog node, Recoveries recoveries) {
         RecentErrors recent = RecentErrors.of(node);
         List<LogTrouble> found = new ArrayList<>();
-        recent.ongoing().stream().filter(same -> !isSerious(same.get(0)))
+        recent.ongoing(node, recoveries).stream().filter(same -> !isSerious(same.get(0)))
             .forEach(same -> found.add(new LogTrouble(Kind.ONGOING, node, List.of(), same)));
         List<LogEvent> unrecognized = recent.unrecognized();
         if (!unrecognized.isEmpty()) {
@@ -238,20 +297,36 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             boolean down = node.current().flatMap(KafkaProcess::ending).filter(Ending::isFailure).isPresent();
             found.add(new LogTrouble(down ? Kind.DOWN : Kind.FAILED_EARLIER, node, series, List.of()));
         }
-        return found;
+        return found.stream().map(trouble -> trouble.wasMisdirected() ? trouble.blaming(at(node, CauseKind.SETTING)) : trouble)
+            .toList();
+    }
+
+    private boolean wasMisdirected() {
+        return !blame.kind().isShown() && node.processes().stream()
+            .filter(process -> process.ending().filter(endings::contains).isPresent())
+            .anyMatch(process -> WrongAddress.calledBy(process, node).isPresent());
+    }
+
+    /** Starts that waited for the controllers at a wrong address until somebody ended them. */
+    private static List<LogTrouble> misdirectedStarts(NodeLog node) {
+        List<LogEvent> calls = node.processes().stream().filter(process -> process.ending().filter(Ending::isFailure).isEmpty())
+            .flatMap(process -> WrongAddress.calledBy(process, node).stream()).toList();
+        return calls.isEmpty() ? List.of()
+            : List.of(new LogTrouble(Kind.SURVIVED, node, List.of(), calls, at(node, CauseKind.SETTING), true));
     }
 
     private static boolean ranForLong(KafkaProcess process) {
         return process.ready().filter(ready -> process.last().millis() - ready.millis() > 10 * RECENT).isPresent();
     }
 
-    private static List<LogEvent> blockers(NodeLog node, KafkaProcess process) {
+    private static List<LogEvent> blockers(NodeLog node, KafkaProcess process, Recoveries recoveries) {
         long since = process.ready().orElse(process.first()).millis();
         List<LogEvent> own = node.events().stream().filter(event -> event.last().millis() >= since).toList();
         List<LogEvent> recent = own.stream().filter(event -> process.last().millis() - event.last().millis() <= RECENT).toList();
         // A log directory stays offline until the next start, so its error is not repeated.
         List<LogEvent> blockers = own.stream()
-            .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) || event.is("LOG_DIR_ERROR")).toList();
+            .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) || event.is("LOG_DIR_ERROR"))
+            .filter(event -> !recoveries.haveEnded(node, event)).toList();
         boolean startHangs = process.startSeen() && process.ready().isEmpty()
             && process.last().millis() - process.first().millis() > STUCK;
         boolean noLeader = recent.stream().anyMatch(event -> event.is("NO_HIGH_WATERMARK")

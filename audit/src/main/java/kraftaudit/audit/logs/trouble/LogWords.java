@@ -21,6 +21,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.CauseKind;
 
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {
@@ -179,12 +180,14 @@ public final class LogWords {
                 + (events.size() > 1 ? ", and logged " + English.count(events.size() - 1L, "more truncation") : "")
                 + ". Those messages are lost if they were sent with acks=1";
             case TRUNCATED -> node + " " + truncated(events);
-            case ONGOING -> node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
+            case ONGOING -> events.get(0).is("BROKER_FENCED")
+                ? node + " " + event(events.get(0)) + repeats(events.subList(0, 1)) + ", and has not unfenced it since"
+                : node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
             case UNRECOGNIZED -> node + " logged an error that kraft-audit does not know: " + unknown(events.get(0))
                 + repeats(events.subList(0, 1))
                 + (events.size() > 1 ? ". It logged " + English.count(events.size() - 1L, "other unknown error") : "");
             case SURVIVED -> (trouble.node().nodeId().isPresent() ? node : "a text log") + " reported: "
-                + event(LogTrouble.longest(events)) + repeats(events) + (wentOn(trouble) ? ". The process kept running" : "");
+                + event(LogTrouble.longest(events)) + repeats(events) + outcome(trouble);
             case VANISHED -> node + " ended without logging why, after " + time(last(trouble.endings()).at())
                 + (trouble.endings().size() > 1 ? " and " + times(trouble.endings().size() - 1) + " before" : "")
                 + ". A kill or a power loss leaves no line";
@@ -220,6 +223,14 @@ public final class LogWords {
         LogTime failed = last(trouble.endings()).at();
         return trouble.node().processes().stream().anyMatch(process -> process.first().compareTo(failed) > 0
             && process.ready().isPresent());
+    }
+
+    private static String outcome(LogTrouble survived) {
+        if (survived.ended()) {
+            return survived.blame().kind() == CauseKind.SETTING ? ". It has since started with another address for that node"
+                : ". That ended when a credential was stored";
+        }
+        return wentOn(survived) ? ". The process kept running" : "";
     }
 
     private static boolean wentOn(LogTrouble trouble) {

@@ -9,6 +9,7 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.nodes.Recoveries;
 
 /** The errors of a process that has no ending, as they stand when its log ends. */
 final class RecentErrors {
@@ -46,12 +47,13 @@ final class RecentErrors {
             node.last().millis());
     }
 
-    /** Known errors that are still being repeated, by kind, the most frequent first. */
-    List<List<LogEvent>> ongoing() {
+    /** Known errors that still stand, by kind, the most frequent first. */
+    List<List<LogEvent>> ongoing(NodeLog node, Recoveries recoveries) {
         List<LogEvent> candidates = events.stream().filter(event -> end - event.last().millis() <= LONGEST_SILENCE)
             .filter(event -> event.known().isPresent() && event.role() == Role.TROUBLE || REFUSALS.contains(event.kind()))
-            .filter(event -> !SINGLE.contains(event.kind())).toList();
-        return LogTrouble.byKind(candidates).stream().filter(this::goesOn)
+            .filter(event -> !SINGLE.contains(event.kind()) && !recoveries.haveEnded(node, event)).toList();
+        return LogTrouble.byKind(candidates).stream()
+            .filter(same -> goesOn(same) || recoveries.isStillFenced(node, same.get(same.size() - 1)))
             .sorted(Comparator.comparingLong(RecentErrors::count).reversed()).toList();
     }
 

@@ -1,0 +1,44 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import kraftaudit.audit.Finding;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.copy.Step;
+
+/** Finds the later record that has put right what a finding is about. The finding stands, but its trouble is over. */
+final class Corrections {
+    /** Each list of voters replaces the one before, and these rules judge every list by itself. */
+    private static final Set<String> OF_VOTER_LISTS = Set.of("V11", "V12", "V13");
+
+    private Corrections() {
+    }
+
+    /** The offset of that record; empty if the fault lasts when the log ends, or that is unknown. */
+    static OptionalLong offset(Scene scene) {
+        Finding finding = scene.finding();
+        Optional<Branch> main = scene.cluster().flatMap(report -> report.cluster().main());
+        if (main.isEmpty() || finding.where().offset().isEmpty()) {
+            return OptionalLong.empty();
+        }
+        Optional<Step<?>> last = lastStep(finding.ruleId(), main.get());
+        if (last.isEmpty() || !last.get().known() || last.get().value().isEmpty()) {
+            return OptionalLong.empty();
+        }
+        long offset = last.get().record().offset();
+        // A finding that stands for several has only the offset of the first.
+        boolean allEarlier = scene.cluster().get().findings().stream().filter(other -> other.ruleId().equals(finding.ruleId()))
+            .filter(other -> other.count() > 1 || other.nodes().equals(finding.nodes()))
+            .allMatch(other -> other.count() == 1 && other.where().offset().orElse(offset) < offset);
+        return allEarlier ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    private static Optional<Step<?>> lastStep(String rule, Branch main) {
+        long end = main.held().endOffset();
+        if (OF_VOTER_LISTS.contains(rule)) {
+            return Optional.of(main.state().voters().at(end));
+        }
+        return rule.equals("M10") ? Optional.of(main.state().clusterId().at(end)) : Optional.empty();
+    }
+}
