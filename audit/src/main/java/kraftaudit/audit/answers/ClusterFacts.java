@@ -63,7 +63,7 @@ final class ClusterFacts {
             open.put("the quorum elects a leader again", "too few voters were left when the copies were taken");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
-            open.put("the nodes kept running after the log ends", "no notes of `collect` say so");
+            open.put("the nodes are still running", "only a copy by `kraft-audit collect` shows running processes");
         }
         if (end.orphans().isEmpty()) {
             open.put("every replica is on a registered broker", "the copies do not show all brokers");

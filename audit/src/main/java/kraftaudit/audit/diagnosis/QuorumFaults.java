@@ -55,15 +55,16 @@ final class QuorumFaults {
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
     }
 
+    /** A build that wrote the cluster id late will do so again, while a corrected address needs nothing more. */
     private static Assessment over(Scene scene, long corrected) {
         Finding finding = scene.finding();
-        Fault fault = ofElections(scene);
         boolean ofClusterId = finding.ruleId().equals("M10");
         String summary = ofClusterId ? checkFails(scene) + "the record that metadata.version required " + scene.place()
             + " was only written at offset " + corrected + "."
-            : fault.what() + " That is corrected in the last list, at offset " + corrected + ".";
+            : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
         return Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary).about(scene.concerned())
-            .at(finding.where().timestamp().orElse(-1)).because(FindingWords.detail(finding));
+            .at(finding.where().timestamp().orElse(-1)).because(FindingWords.detail(finding))
+            .needs(ofClusterId ? List.of(checkBuild(scene)) : List.of());
     }
 
     private static Assessment observerIsAhead(Scene scene) {
@@ -247,11 +248,15 @@ final class QuorumFaults {
         return provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
     }
 
-    private static Fault ofClusterId(Scene scene) {
-        String fails = checkFails(scene);
-        Action build = Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs; no release up to 4.4 has "
+    private static Action checkBuild(Scene scene) {
+        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs; no release up to 4.4 has "
             + "KIP-1262. If yours has it with another record key or first level than this report assumes, give those to "
             + "--profile and repeat the audit. If the numbers are right, report this to those who made the build.");
+    }
+
+    private static Fault ofClusterId(Scene scene) {
+        String fails = checkFails(scene);
+        Action build = checkBuild(scene);
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
             + "format every new node with --cluster-id. A node that was formatted without that option needs the record to learn "
             + "the id.");

@@ -18,7 +18,7 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.Recoveries;
+import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Entity;
@@ -32,13 +32,13 @@ public final class Histories {
     private final Analysis analysis;
     private final List<Absence> noticed;
     private final Absences absences;
-    private final Recoveries recoveries;
+    private final Remedies remedies;
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
         noticed = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
         absences = Absences.of(analysis.cluster(), analysis.textLogs());
-        recoveries = new Recoveries(analysis.textLogs(), credentialStored(analysis));
+        remedies = new Remedies(analysis.textLogs(), credentialStored(analysis));
     }
 
     private static OptionalLong credentialStored(Analysis analysis) {
@@ -62,8 +62,8 @@ public final class Histories {
             .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
     }
 
-    public Recoveries recoveries() {
-        return recoveries;
+    public Remedies remedies() {
+        return remedies;
     }
 
     /** See {@link Absences#ofFailedCalls}. */

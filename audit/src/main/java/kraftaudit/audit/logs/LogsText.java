@@ -11,6 +11,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.report.Page;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
@@ -69,6 +70,7 @@ public final class LogsText {
             String part = LogWords.unread(logs.files()).isEmpty() ? "" : "what could be read of ";
             page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : part)
                 + "these logs." + (errors == 0 ? "" : " They report other trouble, which is listed below."));
+            notBack(logs).forEach(sentence -> page.line(0, 2, sentence));
             return;
         }
         LogTrouble first = logs.trouble().get(0);
@@ -90,6 +92,21 @@ public final class LogsText {
         if (others.size() > MOST_TROUBLE) {
             page.line(2, 4, "And " + (others.size() - MOST_TROUBLE) + " more below.");
         }
+    }
+
+    /** A shutdown is no trouble, but a screen without trouble must not hide that a node is missing. */
+    private static List<String> notBack(ChosenLogs logs) {
+        List<NodeLog> all = logs.nodes().stream().map(ChosenLogs.Node::log)
+            .filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent()).toList();
+        boolean othersRun = all.stream().flatMap(log -> log.current().stream()).anyMatch(LogsText::serves);
+        return all.stream().filter(log -> othersRun && !logs.filtered()).flatMap(log -> log.current()
+            .filter(process -> !serves(process)).map(process -> "The log of " + LogWords.node(log) + " ends "
+                + (process.ending().isPresent() ? "with a shutdown" : "during a start") + ", at "
+                + LogWords.time(process.last()) + ".").stream()).toList();
+    }
+
+    private static boolean serves(KafkaProcess process) {
+        return process.ending().isEmpty() && (process.ready().isPresent() || !process.startSeen());
     }
 
     private static String sentence(LogTrouble trouble) {

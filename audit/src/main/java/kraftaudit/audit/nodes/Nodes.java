@@ -80,6 +80,11 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
         return states.getOrDefault(node, Liveness.UNKNOWN);
     }
 
+    /** Whether a broker other than these shows no sign of being down. Otherwise the whole cluster may have been stopped. */
+    public boolean othersServe(List<Integer> ids) {
+        return !quorum.hasNoLeader() && brokers.stream().anyMatch(id -> !ids.contains(id) && !liveness(id).mayBeDown());
+    }
+
     /** Such as {@code brokers 11 and 12}, {@code controller 1} or {@code nodes 1, 2 and 3}. All are named. */
     public String name(List<Integer> ids) {
         String role = "node";

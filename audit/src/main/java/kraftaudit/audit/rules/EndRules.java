@@ -125,10 +125,9 @@ final class EndRules {
         if (Histories.of(analysis).isAnySeenRunning() && node.isLeftStopped() && node.liveness().isKnownDown()) {
             return true;
         }
-        boolean othersServe = nodes.brokers().stream().anyMatch(id -> id != node.id() && !nodes.liveness(id).mayBeDown());
         boolean cannotStart = NextStart.of(analysis).problems().stream()
             .anyMatch(problem -> problem.node() == node.id() && problem.effect() == Problem.Effect.REFUSES);
-        return othersServe && nodes.shutDown().contains(node.id()) && !cannotStart;
+        return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
     }
 
     private static boolean isInIncident(Analysis analysis, NodeHistory node) {

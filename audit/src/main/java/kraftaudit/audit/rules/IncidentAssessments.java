@@ -113,10 +113,16 @@ final class IncidentAssessments {
             case NO_QUORUM_LEADER -> Urgency.DOWN;
             case REPLICAS_OUT_OF_SYNC, STUCK_REASSIGNMENT, ELECTION_STORM, LOST_CHANGES -> Urgency.AT_RISK;
             case VOTERS_BEHIND -> incident.of(Episode.Type.VOTER_DOWN).isEmpty() ? Urgency.UNCERTAIN : Urgency.AT_RISK;
-            case UNEXPLAINED_RESTART -> Urgency.UNCERTAIN;
+            case UNEXPLAINED_RESTART -> isLeftDown() ? Urgency.AT_RISK : Urgency.UNCERTAIN;
             case ROLLING_RESTART, RESTART, FULL_SHUTDOWN, UPGRADE, REASSIGNMENT, BROKER_ADDED, BROKER_REMOVED, CATCH_UP ->
                 throw new IllegalArgumentException("routine is no finding: " + incident.type());
         };
+    }
+
+    /** Whether or not somebody wanted it, a broker that is down while others serve leaves their partitions at risk. */
+    private boolean isLeftDown() {
+        List<Integer> down = nodes(lasting(Episode.Type.BROKER_DOWN));
+        return !down.isEmpty() && Nodes.of(analysis).othersServe(down);
     }
 
     private List<Episode> lasting(Episode.Type type) {
@@ -168,7 +174,7 @@ final class IncidentAssessments {
     private List<Action> actions() {
         List<Action> actions = new ArrayList<>();
         List<Episode> down = lasting(Episode.Type.BROKER_DOWN);
-        if (incident.type() == Incident.Type.UNEXPLAINED_RESTART) {
+        if (incident.type() == Incident.Type.UNEXPLAINED_RESTART && !isLeftDown()) {
             return actions;
         }
         List<Integer> failed = nodes(down.stream().filter(Episode::isFailure).toList());

@@ -24,6 +24,7 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
@@ -35,6 +36,7 @@ import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Remedy;
 
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {
@@ -80,7 +82,7 @@ final class LoggedTrouble {
     }
 
     static List<LogTrouble> all(ClusterInput input) {
-        return LogTrouble.of(input.textLogs(), Histories.of(input.analysis()).recoveries());
+        return LogTrouble.of(input.textLogs(), Histories.of(input.analysis()).remedies());
     }
 
     /** The nodes whose text logs say why they do not work at the end. Nobody has to be sent to read those. */
@@ -144,7 +146,8 @@ final class LoggedTrouble {
         if (trouble.lasts()) {
             return Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN : Urgency.AT_RISK);
         }
-        boolean matters = trouble.ended() || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty() || isLoneStandstill(trouble);
+        boolean matters = trouble.ended().isPresent()
+            || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty() || isLoneStandstill(trouble);
         return matters ? Optional.of(Urgency.OVER) : Optional.empty();
     }
 
@@ -210,6 +213,9 @@ final class LoggedTrouble {
             return assessment.affecting(trouble.events().stream().flatMap(event -> event.field(Field.PARTITION).stream())
                 .distinct().toList()).because(cause(trouble).known().orElseThrow().advice());
         }
+        if (trouble.ended().equals(Optional.of(Remedy.CREDENTIAL_STORED))) {
+            assessment = assessment.because(removal(began(trouble)).stream().toList());
+        }
         if (outdated) {
             boolean known = nodes.all().containsAll(assessment.nodes());
             assessment = assessment.because(known ? "The node has run since this text log ends. Add its newer logs."
@@ -231,6 +237,16 @@ final class LoggedTrouble {
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;
+    }
+
+    /** A sentence with the record that had removed a credential when logins began to fail. */
+    private Optional<String> removal(LogTime failed) {
+        return input.analysis().journal().changes().stream()
+            .filter(change -> change.entity().kind() == kraftaudit.replay.state.Kind.USER)
+            .filter(change -> failed.utc().isPresent() && change.at().timestamp() <= failed.millis())
+            .reduce((earlier, later) -> later).filter(change -> change.action() == kraftaudit.replay.state.Action.DELETED)
+            .map(change -> "The credential of " + change.entity().name() + " had been removed at "
+                + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ").");
     }
 
     /** What the text log says, without any action. */

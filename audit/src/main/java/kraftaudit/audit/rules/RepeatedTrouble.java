@@ -63,8 +63,14 @@ final class RepeatedTrouble {
 
     /** Leaders that lost the lead for one cause, and are in no incident. */
     static Assessment ofLeaders(List<Absence> absences) {
-        return assess(new Pattern(absences.get(0).cause(), List.of()), absences, absences.size(), absences)
+        Assessment assessment = assess(new Pattern(absences.get(0).cause(), List.of()), absences, absences.size(), absences)
             .because(AbsenceWords.evidence(absences.get(0)).stream().toList());
+        if (absences.get(0).cause() != CauseKind.CUT_OFF) {
+            return assessment;
+        }
+        Assessment open = assessment.because("Nobody calls a follower, so no file shows whether the others can reach it again.");
+        return absences.size() > 1 ? open
+            : open.needs(Action.of(Action.Type.FOLLOW_UP, open.nodes(), AbsenceWords.advice(CauseKind.CUT_OFF)));
     }
 
     private static Assessment assess(Pattern pattern, List<Incident> incidents) {

@@ -12,9 +12,10 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
@@ -26,6 +27,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
@@ -104,8 +106,8 @@ final class SameEvent {
             // The metadata log has the same event, and what became of the broker.
             return true;
         }
-        boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty() || analysis.health().episodes()
-            .stream().anyMatch(episode -> episode.lasts() && episode.type() == Episode.Type.BROKER_DOWN);
+        boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty()
+            || nodes.all().stream().map(Histories.of(analysis)::node).anyMatch(NodeHistory::isAway);
         return nodeDown || rootCauses(trouble, Urgency.AT_RISK).isEmpty()
             && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
     }

@@ -14,6 +14,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
@@ -226,7 +227,8 @@ public final class IncidentWords {
         List<Absence> explained = explained(incident);
         if (incident.offline().isEmpty() && incident.belowMinIsr().isEmpty()) {
             long from = explained.stream().mapToLong(Absence::from).reduce(incident.from().timestamp(), Math::min);
-            boolean missedLate = !explained.isEmpty() && from == incident.from().timestamp();
+            boolean missedLate = from == incident.from().timestamp()
+                && explained.stream().anyMatch(absence -> absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN);
             // The records begin after the node went away, so the time that they span would be too short.
             return sentence((missedLate ? "by " : preposition(incident)) + TimeWords.second(from) + ", " + trigger(incident))
                 + (explained.isEmpty() ? brokersAtEnd(incident) : stillDown(incident));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.Captures;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -25,13 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A fact has the same value in every command and in the case folder, for every capture of trouble that the tests have. */
+/** A fact has the same value in every command and in the case folder, for every capture and sample. */
 class OneValueTest {
     @TempDir
     private static Path work;
 
     static Stream<String> captures() throws IOException {
-        List<String> captures = new ArrayList<>(List.of(Samples.all().resolve("night-of-trouble").toString()));
+        List<String> captures = new ArrayList<>();
+        Stream.concat(Samples.names().stream(), Captures.names().stream())
+            .forEach(name -> captures.add(Captures.folder(name).toString()));
         for (Path folder : List.of(Path.of("src/test/causes"), Path.of("src/test/crashes"), Samples.all()
             .resolve("emergencies"))) {
             try (Stream<Path> files = Files.list(folder)) {
@@ -79,6 +82,11 @@ class OneValueTest {
         assertSameEndings(diagnoses, incidents, logs);
         for (JsonNode diagnosis : diagnoses) {
             assertSameOutage(diagnosis.get("summary").asText(), incidents);
+            assertSameDisk(diagnosis, incidents);
+        }
+        assertSameStates(diagnoses, logs);
+        if (!logs.isMissingNode()) {
+            assertSameDroppedOffsets(audit.get("diagnoses") + " " + incidents + Ran.run("partitions", capture).flat(), logs);
         }
     }
 
@@ -135,6 +143,37 @@ class OneValueTest {
             .toList();
         return events.isEmpty() || events.get(events.size() - 1).get("ending").isNull()
             || events.stream().anyMatch(event -> event.get("ending").asText().equals("VANISHED"));
+    }
+
+    /** A broker that came back with another disk is part of an incident, and of no planned work. */
+    private static void assertSameDisk(JsonNode diagnosis, List<JsonNode> incidents) {
+        Matcher disk = Pattern.compile("came back with [a-z ]+disk").matcher(diagnosis.get("summary").asText());
+        if (disk.find()) {
+            assertTrue(incidents.stream().filter(incident -> !incident.get("planned").asBoolean())
+                .anyMatch(incident -> incident.get("summary").asText().contains(disk.group())), diagnosis::toString);
+        }
+    }
+
+    /** What a diagnosis says that a text log still reports also lasts for {@code logs}, with the same times and counts. */
+    private static void assertSameStates(List<JsonNode> diagnoses, JsonNode logs) {
+        for (JsonNode diagnosis : diagnoses) {
+            String summary = diagnosis.get("summary").asText();
+            if (summary.contains(" keeps reporting: ") || summary.contains(" is still in trouble when its log ends: ")) {
+                assertTrue(logs.get("trouble").valueStream().filter(trouble -> trouble.get("lasts").asBoolean())
+                    .anyMatch(trouble -> summary.contains(trouble.get("summary").asText())), summary);
+            }
+        }
+    }
+
+    /** Every range of offsets that an answer takes from the text logs is that of a truncation which {@code logs} lists. */
+    private static void assertSameDroppedOffsets(String answers, JsonNode logs) {
+        List<String> truncations = all(logs, "nodes", "events").stream()
+            .filter(event -> event.get("kind").asText().equals("TRUNCATED_BELOW_HIGH_WATERMARK"))
+            .map(event -> event.get("summary").asText()).toList();
+        Pattern.compile("(?:Dropped: |were lost: |committed messages: )(\\S+) offsets (\\d+) to (\\d+)").matcher(answers).results()
+            .forEach(range -> assertTrue(truncations.stream().map(summary -> List.of(summary.split("[ ,]+")))
+                .anyMatch(words -> words.containsAll(List.of(range.group(1), range.group(2),
+                    Long.toString(Long.parseLong(range.group(3)) + 1)))), () -> range.group() + " in " + truncations));
     }
 
     /** The number of offline partitions in a diagnosis is that of an incident. */

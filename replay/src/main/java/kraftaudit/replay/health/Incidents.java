@@ -144,7 +144,9 @@ public final class Incidents {
         flaps.addAll(flaps(downs));
         List<EpisodeGroup> lagging = new ArrayList<>();
         for (EpisodeGroup group : downs) {
-            if (Routine.isHarmless(group, end) && !flaps.contains(group) && !intent.isStillUnheard(group.down())) {
+            if (intent.isStillUnheard(group.down())) {
+                troubles.add(group);
+            } else if (Routine.isHarmless(group, end) && !flaps.contains(group)) {
                 harmless.add(group);
             } else if (metLaggingFollower(group)) {
                 lagging.add(group.only(Routine::lacksTwo));

@@ -62,7 +62,8 @@ public final class Absences {
     public Blame ofFailedCalls(int node, long time) {
         Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, time, false), OptionalLong.empty());
         Absence open = Absence.unexplained(notice, Optional.empty());
-        return stalls.byNetwork(open, time).orElse(open).blame();
+        boolean hadLeader = !terms.isEmpty() && terms.get(terms.size() - 1).last() >= time - NodeStates.SAME_MOMENT_MS;
+        return stalls.byNetwork(open, time).filter(any -> hadLeader).orElse(open).blame();
     }
 
     /** What became of a node at the end of its own copy, if the files show that it went away. */

@@ -76,6 +76,12 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
             .orElse(new Blame(CauseKind.NOT_SHOWN, List.of(id)));
     }
 
+    /** Whether it is fenced at the end, or some source shows that it has failed. */
+    public boolean isAway() {
+        return last.filter(absence -> absence.cause() != CauseKind.STOPPED).isPresent() || unanswered.isPresent()
+            || absences.stream().anyMatch(absence -> absence.lasts() && absence.notice().isOfFencing());
+    }
+
     /** Whether its text log ends with a shutdown. */
     public boolean isLeftStopped() {
         return starting.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)

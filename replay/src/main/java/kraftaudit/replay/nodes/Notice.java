@@ -35,6 +35,11 @@ public record Notice(int node, Type type, Origin at, OptionalLong back, boolean 
         END_OF_COPY
     }
 
+    /** Whether the controller took the node's broker out of service. */
+    boolean isOfFencing() {
+        return type == Type.CONTROLLED_SHUTDOWN || type == Type.STALL || type == Type.FAILURE || type == Type.DOWN;
+    }
+
     long time() {
         return at.timestamp();
     }

@@ -9,10 +9,14 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.cluster.LogZones;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.lives.LogScanner;
 import kraftaudit.replay.lives.NodeLogs;
@@ -28,7 +32,7 @@ class AbsencesTest {
     private static final long ZERO = Instant.parse("2026-03-02T10:00:00Z").toEpochMilli();
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss,SSS")
         .withZone(ZoneOffset.UTC);
-    private static final Map<String, String> LINES = Map.of(
+    private static final Map<String, String> CALLS = Map.of(
         "ready", "INFO [KafkaRaftServer nodeId=#] Kafka Server started",
         "start", "INFO Registered kafka:type=kafka.Log4jController MBean",
         "usual", "INFO KafkaConfig values: \n\tadvertised.listeners = PLAINTEXT://a:9092\n\tnode.id = #\n",
@@ -41,7 +45,27 @@ class AbsencesTest {
             + "request timeout: 2000ms)",
         "refused", "WARN [ReplicaFetcher replicaId=#, leaderId=11, fetcherId=0] Connection to node 11 (/127.0.0.1:9092) could "
             + "not be established. Node may not be available.",
-        "busy", "ERROR [EventPerformanceMonitor id=#] Exceptionally slow controller event processBrokerHeartbeat took 9000 ms.");
+        "busy", "ERROR [EventPerformanceMonitor id=#] Exceptionally slow controller event processBrokerHeartbeat took 9000 ms.",
+        "third", "INFO [RaftManager id=#] Disconnecting from node 2 due to request timeout.");
+    private static final Map<String, String> STARTS_AND_STOPS = Map.of(
+        "signal", "INFO Terminating process due to signal SIGTERM",
+        "stopped", "INFO App info kafka.server for # unregistered",
+        "unclean", "INFO Recovering 7 logs from /data since no clean shutdown file was found",
+        "offline", "ERROR Error while writing to checkpoint file /data/recovery-point-offset-checkpoint",
+        "damaged", "WARN [LogLoader partition=a-0, dir=/data] Corruption found in segment 0, truncating to offset 7",
+        "voters", "INFO KafkaConfig values: \n\tcontroller.quorum.voters = [1@c1:9093]\n\tnode.id = #\n",
+        "rightPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9093) could not be established.",
+        "wrongPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9099) could not be established.");
+    private static final Map<String, String> ERRORS_AND_REMEDIES = Map.of(
+        "fenced", "INFO [QuorumController id=#] Fencing broker 11 because its session has timed out.",
+        "unfenced", "INFO [QuorumController id=#] The request from broker 11 to unfence has been granted because it has caught up",
+        "unsent", "INFO [BrokerLifecycleManager id=#] Unable to send a heartbeat because the RPC got timed out before it was sent.",
+        "follows", "INFO [RaftManager id=#] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=4, leader=2)",
+        "login", "ERROR [ReplicaFetcher replicaId=#, leaderId=12, fetcherId=0] Connection to node 12 (/10.0.0.2:9092) failed "
+            + "authentication due to: Authentication failed",
+        "stored", "INFO [QuorumController id=#] Replayed UserScramCredentialRecord creating new entry for a with mechanism b.");
+    private static final Map<String, String> LINES = Stream.of(CALLS, STARTS_AND_STOPS, ERRORS_AND_REMEDIES)
+        .flatMap(lines -> lines.entrySet().stream()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private static long at(int second) {
         return ZERO + 1000L * second;
@@ -107,5 +131,64 @@ class AbsencesTest {
     void aChangedAddressIsWrongIfNobodyConnectsAfterTheStart(String expected, String lines) {
         List<WrongAddress> found = WrongAddress.of(logs("11 10 start; 11 11 usual; 11 12 ready; 11 21 start; " + lines));
         assertEquals(expected, found.isEmpty() ? "none" : found.get(0).corrected().isEmpty() ? "lasts" : "over");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        STOPPED       | 11 99 signal; 11 101 stopped; 11 105 start
+        DISK_RESTORED | 11 99 signal; 11 101 stopped; 11 105 start; 11 106 unclean
+        STOPPED       | 11 90 offline; 11 99 signal; 11 101 stopped; 11 105 start; 11 106 unclean
+        STOPPED       | 11 99 signal; 11 105 start; 11 106 unclean
+        KILLED        | 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 damaged
+        POWER_LOSS    | 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 damaged; 11 107 damaged; 11 108 damaged
+        """)
+    void theNextStartShowsWhatHappenedToTheDisk(CauseKind expected, String lines) {
+        assertEquals(expected,
+            cause(Notice.Type.FAILURE, OptionalLong.of(at(110)), CopyNotes.Kafka.UNKNOWN, lines + "; 11 110 ready"));
+    }
+
+    /** Here controller 1 is elected at second 94. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        CUT_OFF   | 1  | 11 92 fetch; 12 92 fetch; 11 97 heartbeat; 12 97 heartbeat
+        NOT_SHOWN | 11 | 11 92 fetch; 12 92 fetch; 12 93 third; 11 97 heartbeat; 12 97 heartbeat
+        CUT_OFF   | 11 | 11 92 fetch; 11 97 heartbeat
+        """)
+    void aLeaderThatNobodyReachesIsTheCause(CauseKind kind, int node, String lines) {
+        Absences absences = new Absences(List.of(new Term(1, 2, at(94), at(120), OptionalLong.empty(), true)), logs(lines),
+            Map.of());
+        assertEquals(new Blame(kind, List.of(node)), absences.ofFailedCalls(11, at(100)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | 11 11 wrongPort
+        false | 11 11 rightPort
+        false | 11 11 wrongPort; 11 12 ready
+        """)
+    void aStartThatHungHadAWrongAddressIfTheNextOneHasAnother(boolean expected, String lines) {
+        NodeLog log = logs("11 10 start; " + lines + "; 11 15 signal; 11 20 start; 11 21 voters; 11 22 ready").ofNode(11).get(0);
+        assertEquals(expected, log.processes().stream().anyMatch(process -> WrongAddress.calledBy(process, log).isPresent()));
+    }
+
+    /** The error is in the first line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        BROKER_UNFENCED   | 1 100 fenced; 1 110 unfenced
+                          | 1 100 fenced; 1 110 unfenced; 1 120 fenced
+        BROKER_UNFENCED   | 11 100 unsent; 1 110 unfenced
+                          | 12 100 unsent; 1 110 unfenced
+        NEW_LEADER        | 11 100 unsent; 11 101 follows
+        NEW_LEADER        | 11 99 unsent; 11 100 follows; 11 101 unsent; 11 110 fetch
+                          | 11 99 unsent; 11 100 follows; 11 101 unsent
+        CREDENTIAL_STORED | 11 100 login; 1 101 stored; 11 105 fetch
+                          | 11 100 login; 1 101 stored; 11 104 login; 11 106 fetch
+        PEER_STARTED      | 12 100 refused; 11 105 start; 11 110 ready
+                          | 12 100 refused; 11 105 start
+        """)
+    void anErrorEndsWhenWhatFailedWorksAgain(Remedy expected, String lines) {
+        TextLogs logs = logs(lines);
+        NodeLog log = logs.ofNode(Integer.parseInt(lines.split(" ")[0])).get(0);
+        assertEquals(Optional.ofNullable(expected), new Remedies(logs, OptionalLong.empty()).of(log, log.events().get(0)));
     }
 }

@@ -27,7 +27,8 @@ import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Recoveries;
+import kraftaudit.replay.nodes.Remedies;
+import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /**
@@ -37,9 +38,10 @@ import kraftaudit.replay.nodes.WrongAddress;
  * @param endings of consecutive processes, if it is about how they ended
  * @param events  if it is about what a running process reported; of one kind, unless they are not recognised
  * @param blame   its cause, as far as the text logs show it
- * @param ended   whether the process could not work, and something shows that the reason has been removed
+ * @param ended   what has ended an error that kept a process from working
  */
-public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame, boolean ended) {
+public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame,
+                         Optional<Remedy> ended) {
     /** Trouble is still going on if it was repeated this shortly before the log ends. */
     private static final long RECENT = 60_000;
     /** A node that has waited for the quorum this long is stuck. */
@@ -70,7 +72,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Trouble whose own lines show its cause, if anything does. */
     public LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events) {
         this(kind, node, endings, events, at(node, cause(endings, events).map(CauseKind::of)
-            .orElseGet(() -> CauseKind.of(endings.get(0)))), false);
+            .orElseGet(() -> CauseKind.of(endings.get(0)))), Optional.empty());
     }
 
     private static Blame at(NodeLog node, CauseKind cause) {
@@ -81,8 +83,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return new LogTrouble(kind, node, endings, events, other, ended);
     }
 
-    private LogTrouble asEnded() {
-        return new LogTrouble(kind, node, endings, events, blame, true);
+    private LogTrouble endedBy(Optional<Remedy> remedy) {
+        return new LogTrouble(kind, node, endings, events, blame, remedy);
     }
 
     /** The kinds of trouble, the most urgent first. */
@@ -119,13 +121,13 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The trouble of all nodes, the most urgent first. */
     public static List<LogTrouble> of(TextLogs logs) {
-        return of(logs, new Recoveries(logs, OptionalLong.empty()));
+        return of(logs, new Remedies(logs, OptionalLong.empty()));
     }
 
     /** The same, with what other sources show to be over. */
     @SuppressWarnings("exports")
-    public static List<LogTrouble> of(TextLogs logs, Recoveries recoveries) {
-        return logs.nodes().stream().flatMap(node -> of(node, recoveries).stream())
+    public static List<LogTrouble> of(TextLogs logs, Remedies remedies) {
+        return logs.nodes().stream().flatMap(node -> of(node, remedies).stream())
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withOthersKilled(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())).toList();
     }
@@ -165,11 +167,11 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return of(new TextLogs(List.of(node), List.of()));
     }
 
-    private static List<LogTrouble> of(NodeLog node, Recoveries recoveries) {
+    private static List<LogTrouble> of(NodeLog node, Remedies remedies) {
         List<LogTrouble> found = new ArrayList<>(failures(node));
         found.addAll(misdirectedStarts(node));
         List<LogEvent> blockers = node.current().filter(process -> process.ending().isEmpty())
-            .map(process -> blockers(node, process, recoveries)).orElse(List.of());
+            .map(process -> blockers(node, process, remedies)).orElse(List.of());
         byKind(withoutSymptoms(blockers)).forEach(same -> found.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
         List<LogEvent> truncations = node.events().stream().filter(event -> event.is("TRUNCATED_BELOW_HIGH_WATERMARK")).toList();
         if (!truncations.isEmpty()) {
@@ -184,12 +186,10 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty())
             .filter(event -> !blockers.contains(event) && !belongsToFailure(node, event))
             .sorted(Comparator.comparingInt(LogTrouble::rank)).toList();
-        for (List<LogEvent> same : byKind(survived)) {
-            LogTrouble trouble = new LogTrouble(Kind.SURVIVED, node, List.of(), same);
-            found.add(recoveries.haveEnded(node, same.get(same.size() - 1)) ? trouble.asEnded() : trouble);
-        }
+        byKind(survived).forEach(same -> found.add(new LogTrouble(Kind.SURVIVED, node, List.of(), same)
+            .endedBy(remedies.of(node, same.get(same.size() - 1)))));
         if (blockers.isEmpty()) {
-            found.addAll(recent(node, recoveries));
+            found.addAll(recent(node, remedies));
         }
         List<Ending> vanished = node.processes().stream().flatMap(process -> process.ending().stream())
             .filter(ending -> ending.kind() == Ending.Kind.VANISHED).toList();
@@ -258,10 +258,10 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return ABOUT_PEERS.stream().anyMatch(event::is);
     }
 
-    private static List<LogTrouble> recent(NodeLog node, Recoveries recoveries) {
+    private static List<LogTrouble> recent(NodeLog node, Remedies remedies) {
         RecentErrors recent = RecentErrors.of(node);
         List<LogTrouble> found = new ArrayList<>();
-        recent.ongoing(node, recoveries).stream().filter(same -> !isSerious(same.get(0)))
+        recent.ongoing(node, remedies).stream().filter(same -> !isSerious(same.get(0)))
             .forEach(same -> found.add(new LogTrouble(Kind.ONGOING, node, List.of(), same)));
         List<LogEvent> unrecognized = recent.unrecognized();
         if (!unrecognized.isEmpty()) {
@@ -312,21 +312,22 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<LogEvent> calls = node.processes().stream().filter(process -> process.ending().filter(Ending::isFailure).isEmpty())
             .flatMap(process -> WrongAddress.calledBy(process, node).stream()).toList();
         return calls.isEmpty() ? List.of()
-            : List.of(new LogTrouble(Kind.SURVIVED, node, List.of(), calls, at(node, CauseKind.SETTING), true));
+            : List.of(new LogTrouble(Kind.SURVIVED, node, List.of(), calls, at(node, CauseKind.SETTING),
+                Optional.of(Remedy.ADDRESS_CORRECTED)));
     }
 
     private static boolean ranForLong(KafkaProcess process) {
         return process.ready().filter(ready -> process.last().millis() - ready.millis() > 10 * RECENT).isPresent();
     }
 
-    private static List<LogEvent> blockers(NodeLog node, KafkaProcess process, Recoveries recoveries) {
+    private static List<LogEvent> blockers(NodeLog node, KafkaProcess process, Remedies remedies) {
         long since = process.ready().orElse(process.first()).millis();
         List<LogEvent> own = node.events().stream().filter(event -> event.last().millis() >= since).toList();
         List<LogEvent> recent = own.stream().filter(event -> process.last().millis() - event.last().millis() <= RECENT).toList();
         // A log directory stays offline until the next start, so its error is not repeated.
         List<LogEvent> blockers = own.stream()
             .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) || event.is("LOG_DIR_ERROR"))
-            .filter(event -> !recoveries.haveEnded(node, event)).toList();
+            .filter(event -> remedies.of(node, event).isEmpty()).toList();
         boolean startHangs = process.startSeen() && process.ready().isEmpty()
             && process.last().millis() - process.first().millis() > STUCK;
         boolean noLeader = recent.stream().anyMatch(event -> event.is("NO_HIGH_WATERMARK")

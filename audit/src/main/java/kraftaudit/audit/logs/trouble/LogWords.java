@@ -21,7 +21,6 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.CauseKind;
 
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {
@@ -226,11 +225,14 @@ public final class LogWords {
     }
 
     private static String outcome(LogTrouble survived) {
-        if (survived.ended()) {
-            return survived.blame().kind() == CauseKind.SETTING ? ". It has since started with another address for that node"
-                : ". That ended when a credential was stored";
-        }
-        return wentOn(survived) ? ". The process kept running" : "";
+        return survived.ended().map(remedy -> ". That ended when " + switch (remedy) {
+            case PEER_STARTED -> "another node was restarted";
+            case BROKER_UNFENCED -> "a broker was unfenced";
+            case NEW_LEADER -> "the quorum had a new leader";
+            case ISR_CHANGED -> "replicas were back in sync";
+            case CREDENTIAL_STORED -> "a credential was stored";
+            case ADDRESS_CORRECTED -> "it was restarted with another address in controller.quorum.voters";
+        }).orElse(wentOn(survived) ? ". The process kept running" : "");
     }
 
     private static boolean wentOn(LogTrouble trouble) {

@@ -9,7 +9,7 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
-import kraftaudit.replay.nodes.Recoveries;
+import kraftaudit.replay.nodes.Remedies;
 
 /** The errors of a process that has no ending, as they stand when its log ends. */
 final class RecentErrors {
@@ -48,12 +48,12 @@ final class RecentErrors {
     }
 
     /** Known errors that still stand, by kind, the most frequent first. */
-    List<List<LogEvent>> ongoing(NodeLog node, Recoveries recoveries) {
+    List<List<LogEvent>> ongoing(NodeLog node, Remedies remedies) {
         List<LogEvent> candidates = events.stream().filter(event -> end - event.last().millis() <= LONGEST_SILENCE)
             .filter(event -> event.known().isPresent() && event.role() == Role.TROUBLE || REFUSALS.contains(event.kind()))
-            .filter(event -> !SINGLE.contains(event.kind()) && !recoveries.haveEnded(node, event)).toList();
+            .filter(event -> !SINGLE.contains(event.kind()) && remedies.of(node, event).isEmpty()).toList();
         return LogTrouble.byKind(candidates).stream()
-            .filter(same -> goesOn(same) || recoveries.isStillFenced(node, same.get(same.size() - 1)))
+            .filter(same -> goesOn(same) || remedies.isStillFenced(node, same.get(same.size() - 1)))
             .sorted(Comparator.comparingLong(RecentErrors::count).reversed()).toList();
     }
 

@@ -1,0 +1,103 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CausesTest.assertHas;
+import static kraftaudit.audit.cli.CausesTest.audit;
+import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import kraftaudit.written.WrittenLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is over and what lasts, in logs of a few lines. */
+class StateAtEndTest {
+    private static final String BORN = "lead 1 + kraft 1 + voters 1; begin + mv 25 + end; ";
+    private static final String TWO_BROKERS = BORN + "broker 11 epoch 6; broker 12 epoch 7; unfence 11 epoch 6; "
+        + "unfence 12 epoch 7; ";
+    private static final String STARTED = """
+        [2026-03-02 10:00:00,000] INFO Kafka startTimeMs: 1772445600000 (a.B)
+        [2026-03-02 10:00:01,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)
+        """;
+    private static final String FENCED = "[2026-03-02 10:01:00,000] INFO [QuorumController id=1] Fencing broker 11 because its "
+        + "session has timed out. (a.B)\n";
+
+    @TempDir
+    private Path folder;
+
+    private JsonNode auditOf(String log) throws Exception {
+        WrittenLog.of(log).node("cluster", 1, 1).write(folder.resolve("node1"));
+        return audit(folder.toString());
+    }
+
+    private void log(int node, String lines) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("node" + node)).resolve("server.log"),
+            (STARTED + lines).replace("#", Integer.toString(node)));
+    }
+
+    private List<String> loggedTrouble() throws Exception {
+        return Ran.run("logs", "--format=json", folder.toString()).json().get("trouble").valueStream()
+            .map(one -> one.get("kind").asText() + " " + one.get("causeNodes") + " " + one.get("lasts")).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [AT_RISK NOT_SHOWN [11]] | shutdown 11 epoch 6; fence 11 epoch 6; noop 10
+        [AT_RISK NOT_SHOWN [11]] | fence 11 epoch 6; noop 10
+        []                       | shutdown 11 epoch 6; fence 11 epoch 6; shutdown 12 epoch 7; fence 12 epoch 7; noop 10
+        """)
+    void aBrokerThatIsDownWhileAnotherServesGetsNoAllClear(String expected, String records) throws Exception {
+        assertEquals(expected, typedDiagnoses(auditOf(TWO_BROKERS + records)).toString());
+    }
+
+    @Test
+    void aCleanScreenSaysThatTheNodesMayHaveStoppedSince() throws Exception {
+        auditOf(TWO_BROKERS + "noop 10");
+        assertHas(Ran.run("audit", folder.toString()).flat(), "No problem found", "whether the nodes are still running");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        AT_RISK | noop 3
+        OVER    | voters 1@c1.example:9093; noop 3
+        AT_RISK | voters 1@0.0.0.0:9094; noop 3
+        """)
+    void aWildcardAddressIsOverOnceTheLastListOfVotersHasAnother(String expected, String records) throws Exception {
+        JsonNode audit = auditOf(BORN + "voters 1@0.0.0.0:9093; noop 3; " + records);
+        assertEquals(List.of(expected), audit.get("diagnoses").valueStream()
+            .filter(one -> one.get("rules").toString().contains("V12")).map(one -> one.get("urgency").asText()).toList());
+    }
+
+    @Test
+    void aBrokerStaysFencedUntilTheControllerLogsOtherwise() throws Exception {
+        log(1, FENCED);
+        assertEquals(List.of("ONGOING [1] true"), loggedTrouble());
+        log(1, FENCED + "[2026-03-02 10:01:09,000] INFO [QuorumController id=1] The request from broker 11 to unfence has been "
+            + "granted because it has caught up (a.B)\n");
+        assertEquals(List.of(), loggedTrouble());
+    }
+
+    @Test
+    void nodesThatVanishTogetherShareTheirCause() throws Exception {
+        for (int node = 1; node <= 3; node++) {
+            String minute = node == 3 ? "10:30" : "10:02";
+            log(node, "[2026-03-02 " + minute + ":00,000] WARN [RaftManager id=#] Something (a.B)\n[2026-03-02 " + minute
+                + ":30,000] INFO Registered kafka:type=kafka.Log4jController MBean (a.B)\n[2026-03-02 " + minute
+                + ":35,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)\n");
+        }
+        assertEquals(List.of("VANISHED [1,2] false", "VANISHED [1,2] false", "VANISHED [3] false"), loggedTrouble());
+    }
+
+    @Test
+    void textLogsWithoutTroubleStillShowWhichNodeIsNotBack() throws Exception {
+        log(1, "");
+        log(2, "[2026-03-02 10:01:00,000] INFO App info kafka.server for # unregistered (a.B)\n");
+        assertHas(Ran.run("logs", folder.toString()).flat(), "No fatal error", "The log of node 2 ends with a shutdown");
+    }
+}
