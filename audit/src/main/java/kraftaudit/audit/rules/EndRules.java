@@ -32,7 +32,7 @@ import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
 
-/** H11, H12 and parts of H03 and H06: what has to be true at the end, whatever led there. */
+/** H11, H12 and part of H06: what has to be true at the end, whatever led there. */
 final class EndRules {
     private static final long OUTLIVED_MS = 5_000;
 
@@ -87,15 +87,17 @@ final class EndRules {
     static void nodesAnswer(ClusterInput input, Verdict verdict) {
         Analysis analysis = input.analysis();
         verdict.otherwise("needs the text logs of several nodes");
-        if (input.textLogs().nodes().size() < 2) {
-            return;
-        }
         for (int id : Nodes.of(analysis).all()) {
-            verdict.examined();
             NodeHistory node = Histories.of(analysis).node(id);
             if (isLeftDown(analysis, node)) {
+                verdict.examined();
+                reportLeftDown(node, verdict);
                 continue;
             }
+            if (input.textLogs().nodes().size() < 2) {
+                continue;
+            }
+            verdict.examined();
             // Other rules report a node that the metadata log shows to be away, and a quorum without a leader.
             boolean reported = node.absences().stream().anyMatch(Absence::lasts) || Nodes.of(analysis).quorum().hasNoLeader();
             Optional<Absence> last = node.last().filter(absence -> !node.disk().isShown() && (absence.isUnheard()
@@ -109,12 +111,6 @@ final class EndRules {
     }
 
     /** The metadata log takes a recent shutdown for part of a restart. The end state is not sound until the node is back. */
-    static void leftDown(ClusterInput input, Verdict verdict) {
-        Analysis analysis = input.analysis();
-        Nodes.of(analysis).all().stream().map(Histories.of(analysis)::node).filter(node -> isLeftDown(analysis, node))
-            .forEach(node -> reportLeftDown(node, verdict));
-    }
-
     private static boolean isLeftDown(Analysis analysis, NodeHistory node) {
         Nodes nodes = Nodes.of(analysis);
         Optional<Absence> shutdown = node.last().filter(absence -> absence.cause() == CauseKind.STOPPED)

@@ -81,9 +81,7 @@ final class HealthRules {
                         words(incident, episodes.get(0), lasts), assess(input, incident, episodes.get(0)));
                 }
             }
-            if (id.equals("H03")) {
-                EndRules.leftDown(input, verdict);
-            } else if (id.equals("H06")) {
+            if (id.equals("H06")) {
                 EndRules.throttles(input, verdict);
             }
             cover(analysis, id.equals("H01"), verdict);

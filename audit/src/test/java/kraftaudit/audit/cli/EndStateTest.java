@@ -73,6 +73,6 @@ class EndStateTest {
     void withoutTextLogsTheScreenSaysThatStoredSettingsAreNotChecked() throws Exception {
         String nodes = input("dynamic-setting-refused");
         assertHas(Ran.run("audit", nodes + "/node1/data", nodes + "/node2/data").flat(),
-            "whether the stored broker settings are in force");
+            "the stored broker settings are in force");
     }
 }

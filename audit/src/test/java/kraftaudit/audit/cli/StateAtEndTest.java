@@ -22,6 +22,7 @@ class StateAtEndTest {
     private static final String TWO_BROKERS = BORN + "broker 11 epoch 6; broker 12 epoch 7; unfence 11 epoch 6; "
         + "unfence 12 epoch 7; ";
     private static final String STARTED = """
+        [2026-03-02 09:59:59,000] INFO Registered kafka:type=kafka.Log4jController MBean (a.B)
         [2026-03-02 10:00:00,000] INFO Kafka startTimeMs: 1772445600000 (a.B)
         [2026-03-02 10:00:01,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)
         """;

@@ -13,12 +13,12 @@ import kraftaudit.replay.cluster.NodeLog;
  *
  * @param shownBy the line of the later process that says so
  */
-record Comeback(CauseKind disk, LogEvent shownBy) {
+public record Comeback(CauseKind disk, LogEvent shownBy) {
     /** Kafka logs two lines for a damaged segment. A kill can tear the one write that is under way. */
     private static final int LINES_OF_ONE_TORN_WRITE = 2;
 
     /** @param ending that of one of the node's processes */
-    static Optional<Comeback> after(Ending ending, NodeLog log) {
+    public static Optional<Comeback> after(Ending ending, NodeLog log) {
         List<KafkaProcess> all = log.processes();
         for (int i = 1; i < all.size(); i++) {
             // Between two files, the lines of a whole process can be missing.
@@ -47,6 +47,7 @@ record Comeback(CauseKind disk, LogEvent shownBy) {
 
     private static List<LogEvent> during(KafkaProcess process, NodeLog log) {
         return log.events().stream()
-            .filter(event -> event.last().compareTo(process.first()) >= 0 && event.first().compareTo(process.last()) <= 0).toList();
+            .filter(event -> event.last().compareTo(process.first()) >= 0 && event.first().compareTo(process.last()) <= 0)
+                .toList();
     }
 }

@@ -1,9 +1,11 @@
 package kraftaudit.replay.nodes;
 
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -30,17 +32,26 @@ public final class Remedies {
         "NOT_ENOUGH_REPLICAS", List.of(Remedy.ISR_CHANGED, Remedy.BROKER_UNFENCED),
         "LOGIN_FAILED", List.of(Remedy.CREDENTIAL_STORED, Remedy.PEER_STARTED),
         "CLIENT_LOGIN_FAILED", List.of(Remedy.CREDENTIAL_STORED));
+    private static final Set<String> NEW_LEADER = Set.of("FOUND_LEADER", "BECAME_ACTIVE", Stalls.LOST_LEAD);
+    private static final Set<String> OTHER_SIGNS = Set.of("BROKER_UNFENCED", "ISR_UPDATED", "CREDENTIAL_STORED");
 
     private final TextLogs logs;
+    /** The few events of each log that can show a remedy. */
+    private final Map<NodeLog, List<LogEvent>> signs = new IdentityHashMap<>();
     private final OptionalLong credentialStored;
 
     /** @param credentialStored the time of the metadata log's last change of a credential, unless that removed one */
     public Remedies(TextLogs logs, OptionalLong credentialStored) {
         this.logs = logs;
         this.credentialStored = credentialStored;
+        logs.nodes().forEach(log -> signs.put(log, signsIn(log)));
     }
 
-    /** What has happened since the last repeat of an error, if that ends it. */
+    /**
+     * What has happened since the last repeat of an error, if that ends it.
+     *
+     * @param node one of the logs that this was made with
+     */
     public Optional<Remedy> of(NodeLog node, LogEvent error) {
         return ENDED_BY.getOrDefault(error.kind(), List.of()).stream().filter(remedy -> hasHappened(remedy, node, error))
             .findFirst();
@@ -83,9 +94,8 @@ public final class Remedies {
             .anyMatch(event -> broker.isEmpty() || event.field(Field.NODE).equals(broker));
     }
 
-    private static boolean hasNewLeader(NodeLog node, long since) {
-        return Stream.of("FOUND_LEADER", "BECAME_ACTIVE", Stalls.LOST_LEAD)
-            .anyMatch(id -> after(node, id, since).findAny().isPresent());
+    private boolean hasNewLeader(NodeLog node, long since) {
+        return NEW_LEADER.stream().anyMatch(id -> after(node, id, since).findAny().isPresent());
     }
 
     /** The credential can be somebody else's, so the node must have had time to fail again. */
@@ -106,8 +116,13 @@ public final class Remedies {
         return log.last().utc().isPresent();
     }
 
-    private static Stream<LogEvent> after(NodeLog log, String id, long time) {
-        return log.events().stream().filter(event -> event.is(id) && event.last().millis() > time);
+    private Stream<LogEvent> after(NodeLog log, String id, long time) {
+        return signs.get(log).stream().filter(event -> event.is(id) && event.last().millis() > time);
+    }
+
+    private static List<LogEvent> signsIn(NodeLog log) {
+        return log.events().stream().filter(event -> NEW_LEADER.contains(event.kind()) || OTHER_SIGNS.contains(event.kind()))
+            .toList();
     }
 
     private static Optional<String> id(NodeLog log) {

@@ -62,6 +62,9 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
         List<String> voters = log.processes().stream()
             .filter(later -> later.first().compareTo(process.first()) > 0 && later.ready().isPresent()).findFirst()
             .flatMap(KafkaProcess::settings).map(settings -> settings.list("controller.quorum.voters")).orElse(List.of());
+        if (voters.isEmpty()) {
+            return Optional.empty();
+        }
         return log.events().stream().filter(event -> event.is("NODE_UNREACHABLE"))
             .filter(event -> event.first().compareTo(process.first()) >= 0 && event.last().compareTo(process.last()) <= 0)
             .filter(event -> voters.stream().anyMatch(voter -> missed(event, voter))).findFirst();

@@ -58,8 +58,8 @@ class AbsencesTest {
         "wrongPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9099) could not be established.");
     private static final Map<String, String> ERRORS_AND_REMEDIES = Map.of(
         "fenced", "INFO [QuorumController id=#] Fencing broker 11 because its session has timed out.",
-        "unfenced", "INFO [QuorumController id=#] The request from broker 11 to unfence has been granted because it has caught up",
-        "unsent", "INFO [BrokerLifecycleManager id=#] Unable to send a heartbeat because the RPC got timed out before it was sent.",
+        "unfenced", "INFO [QuorumController id=#] The request from broker 11 to unfence has been granted",
+        "unsent", "INFO [BrokerLifecycleManager id=#] Unable to send a heartbeat because the RPC got timed out",
         "follows", "INFO [RaftManager id=#] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=4, leader=2)",
         "login", "ERROR [ReplicaFetcher replicaId=#, leaderId=12, fetcherId=0] Connection to node 12 (/10.0.0.2:9092) failed "
             + "authentication due to: Authentication failed",

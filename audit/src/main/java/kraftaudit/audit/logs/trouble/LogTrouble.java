@@ -27,6 +27,7 @@ import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Comeback;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.WrongAddress;
@@ -125,19 +126,19 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     }
 
     /** The same, with what other sources show to be over. */
-    @SuppressWarnings("exports")
     public static List<LogTrouble> of(TextLogs logs, Remedies remedies) {
         return logs.nodes().stream().flatMap(node -> of(node, remedies).stream())
-            .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withOthersKilled(logs) : trouble)
+            .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())).toList();
     }
 
-    /** Processes that vanish together have one cause. */
-    private LogTrouble withOthersKilled(TextLogs logs) {
+    /** Processes that vanish together have one cause. The next start can show that it was a power loss. */
+    private LogTrouble withSharedCause(TextLogs logs) {
         List<Integer> together = logs.nodes().stream()
             .filter(other -> other == node || other.clusterId().equals(node.clusterId()) && vanishedMeanwhile(other))
             .flatMap(other -> other.nodeId().stream().boxed()).toList();
-        return blaming(new Blame(blame.kind(), together));
+        CauseKind cause = Comeback.after(endings.get(endings.size() - 1), node).map(Comeback::disk).orElse(blame.kind());
+        return blaming(new Blame(cause, together));
     }
 
     /** Whether a process of another node had vanished too, and neither node had started again. */
