@@ -9,8 +9,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
+import kraftaudit.written.DataValues;
 import kraftaudit.written.WrittenLog;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +24,26 @@ class StateAtEndTest {
     private static final String BORN = "lead 1 + kraft 1 + voters 1; begin + mv 25 + end; ";
     private static final String TWO_BROKERS = BORN + "broker 11 epoch 6; broker 12 epoch 7; unfence 11 epoch 6; "
         + "unfence 12 epoch 7; ";
-    private static final String STARTED = """
-        [2026-03-02 09:59:59,000] INFO Registered kafka:type=kafka.Log4jController MBean (a.B)
-        [2026-03-02 10:00:00,000] INFO Kafka startTimeMs: 1772445600000 (a.B)
-        [2026-03-02 10:00:01,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)
-        """;
+    private static final String STARTED = start("10:00")
+        + "[2026-03-02 10:00:36,000] INFO Kafka startTimeMs: 1772445636000 (a.B)\n";
     private static final String FENCED = "[2026-03-02 10:01:00,000] INFO [QuorumController id=1] Fencing broker 11 because its "
         + "session has timed out. (a.B)\n";
 
     @TempDir
     private Path folder;
+
+    private static String start(String minute) {
+        return """
+            [2026-03-02 @:30,000] INFO Registered kafka:type=kafka.Log4jController MBean (a.B)
+            [2026-03-02 @:31,000] INFO [ControllerServer id=#] Starting controller (a.B)
+            [2026-03-02 @:35,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)
+            """.replace("@", minute);
+    }
+
+    private static String registration(long epoch, int disk) {
+        return "hex " + HexFormat.of().formatHex(DataValues.registerBroker(11, epoch, new Uuid(1, epoch), true, false,
+            List.of(new Uuid(2, disk))));
+    }
 
     private JsonNode auditOf(String log) throws Exception {
         WrittenLog.of(log).node("cluster", 1, 1).write(folder.resolve("node1"));
@@ -55,6 +68,17 @@ class StateAtEndTest {
         """)
     void aBrokerThatIsDownWhileAnotherServesGetsNoAllClear(String expected, String records) throws Exception {
         assertEquals(expected, typedDiagnoses(auditOf(TWO_BROKERS + records)).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        []                        | 1
+        [OVER DISK_REPLACED [11]] | 2
+        """)
+    void aBrokerThatComesBackWithAnotherDiskIsNoPlannedRestart(String expected, int disk) throws Exception {
+        String log = BORN + registration(6, 1) + "; broker 12 epoch 7; unfence 11 epoch 6; unfence 12 epoch 7; "
+            + "shutdown 11 epoch 6; fence 11 epoch 6; " + registration(12, disk) + "; unfence 11 epoch 12; noop 3";
+        assertEquals(expected, typedDiagnoses(auditOf(log)).toString());
     }
 
     @Test
@@ -88,9 +112,7 @@ class StateAtEndTest {
     void nodesThatVanishTogetherShareTheirCause() throws Exception {
         for (int node = 1; node <= 3; node++) {
             String minute = node == 3 ? "10:30" : "10:02";
-            log(node, "[2026-03-02 " + minute + ":00,000] WARN [RaftManager id=#] Something (a.B)\n[2026-03-02 " + minute
-                + ":30,000] INFO Registered kafka:type=kafka.Log4jController MBean (a.B)\n[2026-03-02 " + minute
-                + ":35,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)\n");
+            log(node, "[2026-03-02 " + minute + ":00,000] WARN [RaftManager id=#] Something (a.B)\n" + start(minute));
         }
         assertEquals(List.of("VANISHED [1,2] false", "VANISHED [1,2] false", "VANISHED [3] false"), loggedTrouble());
     }
