@@ -42,8 +42,8 @@ public final class AbsenceWords {
                 + "its own calls got through (" + line + ").");
         }
         return switch (absence.cause()) {
-            case DISK_REPLACED -> Optional.of("It registered with none of its former directory ids, so it had to fetch all its "
-                + "replicas again.");
+            case DISK_REPLACED -> Optional.of("It registered with none of its former directory ids. A log directory "
+                + "that was formatted again looks the same.");
             case DISK_RESTORED -> reported.map(line -> "It had shut down completely, but its next start found no sign of that ("
                 + line + "). A copy of the log directory without its hidden files looks the same.");
             case POWER_LOSS -> reported.map(line -> "Its text log shows no shutdown, and its next start found several damaged "

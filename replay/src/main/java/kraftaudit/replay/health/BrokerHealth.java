@@ -138,7 +138,7 @@ final class BrokerHealth {
 
     private void move(Track track, Broker after, Origin at) {
         if (after.phase() != track.broker.phase()) {
-            phases.add(new Health.BrokerPhase(after.id(), after.phase(), at));
+            phases.add(new Health.BrokerPhase(after.id(), after.phase(), at, after.directories()));
             track.online = at;
         }
         track.broker = after;

@@ -27,8 +27,20 @@ public record Health(List<Episode> episodes, List<BrokerPhase> brokers, List<Cou
         holes = List.copyOf(holes);
     }
 
-    /** A broker's phase from a record on. */
-    public record BrokerPhase(int broker, Broker.Phase phase, Origin from) {
+    /**
+     * A broker's phase from a record on.
+     *
+     * @param directories ids of the log directories that it had at that record; empty if they are unknown
+     */
+    public record BrokerPhase(int broker, Broker.Phase phase, Origin from, List<String> directories) {
+        public BrokerPhase {
+            directories = List.copyOf(directories);
+        }
+
+        /** A phase with unknown log directories. */
+        public BrokerPhase(int broker, Broker.Phase phase, Origin from) {
+            this(broker, phase, from, List.of());
+        }
     }
 
     /** The partitions in trouble from a record on. One without a leader is not also below min ISR. */

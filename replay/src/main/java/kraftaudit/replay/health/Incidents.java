@@ -68,7 +68,7 @@ public final class Incidents {
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
         Absences absences = Absences.of(history, logs);
-        Notices notices = new Notices(absences, changes);
+        Notices notices = new Notices(absences, health.brokers());
         Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
             new Intent(history, quorum, absences.terms(), notices));
         incidents.brokersAndPartitions(health);

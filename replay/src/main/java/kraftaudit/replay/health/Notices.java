@@ -2,42 +2,39 @@ package kraftaudit.replay.health;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.state.Brokers;
-import kraftaudit.replay.state.Change;
-import kraftaudit.replay.state.Kind;
-import kraftaudit.replay.state.Value;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
     private final Absences absences;
-    /** The registrations of brokers that had none of their former log directories. */
-    private final List<Change> newDisks;
+    /** The phases in which brokers had none of the log directories of the phase before. */
+    private final List<Health.BrokerPhase> newDisks = new ArrayList<>();
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
 
-    Notices(Absences absences, List<Change> changes) {
+    Notices(Absences absences, List<Health.BrokerPhase> phases) {
         this.absences = absences;
-        newDisks = changes.stream().filter(Notices::replacesAllDisks).toList();
-    }
-
-    private static boolean replacesAllDisks(Change change) {
-        return change.entity().kind() == Kind.BROKER && change.has(Brokers.INCARNATION) && change.has(Brokers.LOG_DIRS)
-            && change.of(Brokers.LOG_DIRS).before() instanceof Value.Names before && !before.names().isEmpty()
-            && change.of(Brokers.LOG_DIRS).after() instanceof Value.Names after && !after.names().isEmpty()
-            && Collections.disjoint(before.names(), after.names());
+        Map<Integer, List<String>> directories = new HashMap<>();
+        for (Health.BrokerPhase phase : phases) {
+            List<String> before = Objects.requireNonNullElse(directories.put(phase.broker(), phase.directories()), List.of());
+            if (!before.isEmpty() && !phase.directories().isEmpty() && Collections.disjoint(before, phase.directories())) {
+                newDisks.add(phase);
+            }
+        }
     }
 
     private boolean endsWithNewDisks(Episode episode) {
         return episode.type() == Episode.Type.BROKER_DOWN && episode.wasEndedBy(Cause.Type.UNFENCED) && newDisks.stream()
-            .anyMatch(change -> change.entity().nodeId() == episode.node() && change.at().offset() >= episode.from().offset()
-                && change.at().offset() <= episode.ended().orElseThrow().at().offset());
+            .anyMatch(phase -> phase.broker() == episode.node() && phase.from().offset() >= episode.from().offset()
+                && phase.from().offset() <= episode.ended().orElseThrow().at().offset());
     }
 
     /** Empty unless the episode is about a node that was away. */

@@ -15,7 +15,7 @@ import kraftaudit.replay.state.Origin;
  *
  * @param last    its last record
  * @param process what {@code collect} saw, or the user says
- * @param noted   when {@code collect} looked, in milliseconds since 1970; negative if it did not
+ * @param noted   when {@code collect} began to copy it, in milliseconds since 1970; negative if it did not
  */
 public record Sighting(Origin last, CopyNotes.Kafka process, long noted) {
     /** By node id. */
@@ -37,7 +37,7 @@ public record Sighting(Origin last, CopyNotes.Kafka process, long noted) {
         CopyNotes.Kafka process = notes.filter(CopyNotes::sawKafka).map(CopyNotes::kafka)
             .orElse(saidStopped ? CopyNotes.Kafka.STOPPED : CopyNotes.Kafka.UNKNOWN);
         return new Sighting(new Origin(copy.held().endOffset() - 1, last.epoch(), last.lastTimestamp(), false), process,
-            notes.map(note -> note.to().toEpochMilli()).orElse(-1L));
+            notes.map(note -> note.from().toEpochMilli()).orElse(-1L));
     }
 
     long time() {
