@@ -12,9 +12,10 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
@@ -26,6 +27,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
@@ -39,6 +41,8 @@ final class SameEvent {
     private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
     /** Errors that no incident brings about. */
     private static final Set<String> OF_CLIENTS = Set.of("CLIENT_LOGIN_FAILED", "DENIED", "OLD_CLIENT", "WRONG_PROTOCOL");
+    /** An error that is still repeated this long after an incident is trouble of its own. */
+    private static final long AFTERMATH_MS = 10_000;
 
     private final Analysis analysis;
     private final Nodes nodes;
@@ -98,22 +102,26 @@ final class SameEvent {
         if (OF_CLIENTS.contains(event.kind())) {
             return false;
         }
-        boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty() || analysis.health().episodes()
-            .stream().anyMatch(episode -> episode.lasts() && episode.type() == Episode.Type.BROKER_DOWN);
+        if (event.is("BROKER_FENCED") && analysis.last().timestamp() >= event.last().millis()) {
+            // The metadata log has the same event, and what became of the broker.
+            return true;
+        }
+        boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty()
+            || nodes.all().stream().map(Histories.of(analysis)::node).anyMatch(NodeHistory::isAway);
         return nodeDown || rootCauses(trouble, Urgency.AT_RISK).isEmpty()
-            && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident));
+            && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
     }
 
     /** Whether its errors were all logged during incidents that are over. */
     boolean passedWithIncidents(LogTrouble trouble) {
         return trouble.events().stream().allMatch(event -> analysis.unplanned().stream()
-            .anyMatch(incident -> !incident.lasts() && endsDuring(event, incident)));
+            .anyMatch(incident -> !incident.lasts() && endsDuring(event, incident, Absences.SLACK_MS)));
     }
 
-    private static boolean endsDuring(LogEvent event, Incident incident) {
+    private static boolean endsDuring(LogEvent event, Incident incident, long aftermath) {
         long last = event.last().millis();
         return incident.from().timestamp() - Absences.SLACK_MS <= last
-            && (incident.lasts() || last <= incident.until().timestamp() + Absences.SLACK_MS);
+            && (incident.lasts() || last <= incident.until().timestamp() + aftermath);
     }
 
     /** Whether the log only says that the node gave up, is waiting or cannot log in, and the files show why. */

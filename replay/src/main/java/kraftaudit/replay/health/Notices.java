@@ -1,9 +1,12 @@
 package kraftaudit.replay.health;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.nodes.Absence;
@@ -13,10 +16,25 @@ import kraftaudit.replay.nodes.Notice;
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
     private final Absences absences;
+    /** The phases in which brokers had none of the log directories of the phase before. */
+    private final List<Health.BrokerPhase> newDisks = new ArrayList<>();
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
 
-    Notices(Absences absences) {
+    Notices(Absences absences, List<Health.BrokerPhase> phases) {
         this.absences = absences;
+        Map<Integer, List<String>> directories = new HashMap<>();
+        for (Health.BrokerPhase phase : phases) {
+            List<String> before = Objects.requireNonNullElse(directories.put(phase.broker(), phase.directories()), List.of());
+            if (!before.isEmpty() && !phase.directories().isEmpty() && Collections.disjoint(before, phase.directories())) {
+                newDisks.add(phase);
+            }
+        }
+    }
+
+    private boolean endsWithNewDisks(Episode episode) {
+        return episode.type() == Episode.Type.BROKER_DOWN && episode.wasEndedBy(Cause.Type.UNFENCED) && newDisks.stream()
+            .anyMatch(phase -> phase.broker() == episode.node() && phase.from().offset() >= episode.from().offset()
+                && phase.from().offset() <= episode.ended().orElseThrow().at().offset());
     }
 
     /** Empty unless the episode is about a node that was away. */
@@ -26,8 +44,8 @@ final class Notices {
             return Optional.empty();
         }
         OptionalLong back = episode.ended().stream().mapToLong(Cause::time).findFirst();
-        return explained.computeIfAbsent(episode,
-            any -> Optional.of(absences.explain(new Notice(episode.node(), type.get(), episode.from(), back))));
+        return explained.computeIfAbsent(episode, any -> Optional.of(absences.explain(
+            new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode)))));
     }
 
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */

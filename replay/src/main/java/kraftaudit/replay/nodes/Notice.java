@@ -6,10 +6,15 @@ import kraftaudit.replay.state.Origin;
 /**
  * What the metadata log alone says about a time when a node, or one of its log directories, was away.
  *
- * @param at   the record that shows it
- * @param back when it was over, in milliseconds since 1970; empty if it lasts when the log ends
+ * @param at       the record that shows it
+ * @param back     when it was over, in milliseconds since 1970; empty if it lasts when the log ends
+ * @param newDisks whether the broker came back with none of the log directories that it had before
  */
-public record Notice(int node, Type type, Origin at, OptionalLong back) {
+public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks) {
+    Notice(int node, Type type, Origin at, OptionalLong back) {
+        this(node, type, at, back, false);
+    }
+
     /** How it shows. */
     public enum Type {
         CONTROLLED_SHUTDOWN,
@@ -28,6 +33,11 @@ public record Notice(int node, Type type, Origin at, OptionalLong back) {
         LOST_LEAD,
         /** Nothing but the end of the node's own copy. */
         END_OF_COPY
+    }
+
+    /** Whether the controller took the node's broker out of service. */
+    boolean isOfFencing() {
+        return type == Type.CONTROLLED_SHUTDOWN || type == Type.STALL || type == Type.FAILURE || type == Type.DOWN;
     }
 
     long time() {

@@ -179,12 +179,14 @@ public final class LogWords {
                 + (events.size() > 1 ? ", and logged " + English.count(events.size() - 1L, "more truncation") : "")
                 + ". Those messages are lost if they were sent with acks=1";
             case TRUNCATED -> node + " " + truncated(events);
-            case ONGOING -> node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
+            case ONGOING -> events.get(0).is("BROKER_FENCED")
+                ? node + " " + event(events.get(0)) + repeats(events.subList(0, 1)) + ", and has not unfenced it since"
+                : node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
             case UNRECOGNIZED -> node + " logged an error that kraft-audit does not know: " + unknown(events.get(0))
                 + repeats(events.subList(0, 1))
                 + (events.size() > 1 ? ". It logged " + English.count(events.size() - 1L, "other unknown error") : "");
             case SURVIVED -> (trouble.node().nodeId().isPresent() ? node : "a text log") + " reported: "
-                + event(LogTrouble.longest(events)) + repeats(events) + (wentOn(trouble) ? ". The process kept running" : "");
+                + event(LogTrouble.longest(events)) + repeats(events) + outcome(trouble);
             case VANISHED -> node + " ended without logging why, after " + time(last(trouble.endings()).at())
                 + (trouble.endings().size() > 1 ? " and " + times(trouble.endings().size() - 1) + " before" : "")
                 + ". A kill or a power loss leaves no line";
@@ -220,6 +222,17 @@ public final class LogWords {
         LogTime failed = last(trouble.endings()).at();
         return trouble.node().processes().stream().anyMatch(process -> process.first().compareTo(failed) > 0
             && process.ready().isPresent());
+    }
+
+    private static String outcome(LogTrouble survived) {
+        return survived.ended().map(remedy -> ". That ended when " + switch (remedy) {
+            case PEER_STARTED -> "another node was restarted";
+            case BROKER_UNFENCED -> "a broker was unfenced";
+            case NEW_LEADER -> "the quorum had a new leader";
+            case ISR_CHANGED -> "replicas were back in sync";
+            case CREDENTIAL_STORED -> "a credential was stored";
+            case ADDRESS_CORRECTED -> "it was restarted with another address in controller.quorum.voters";
+        }).orElse(wentOn(survived) ? ". The process kept running" : "");
     }
 
     private static boolean wentOn(LogTrouble trouble) {
