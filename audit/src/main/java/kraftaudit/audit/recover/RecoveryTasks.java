@@ -91,8 +91,9 @@ final class RecoveryTasks {
         if (plan.circumstances().migrating()) {
             lines.add("must_go_on_migrating");
         }
-        plan.preparation().obstacles().actions().stream().flatMap(action -> action.tasks().stream())
-            .flatMap(task -> task.done().stream()).distinct()
+        // A check changes nothing, and so leaves no mark.
+        plan.preparation().obstacles().actions().stream().filter(action -> action.type() != Action.Type.VERIFY)
+            .flatMap(action -> action.tasks().stream()).flatMap(task -> task.done().stream()).distinct()
             .forEach(done -> lines.add(Task.call("must_have_done", done.node(), done.name())));
         lines.addAll(before);
         lines.add("skip_if_running");

@@ -219,6 +219,11 @@ class SecondDefectTest {
         Ran.run("recover", "--voters", "1,2,3", "--accept-loss", "--output", folder.resolve("out").toString(),
             crash("two-half-replicas").toString());
         has(Files.readString(folder.resolve("out/offsets.csv")), ",events-0,SAVED,", ",158,173");
+        String script = Files.readString(folder.resolve("out/fix.sh"));
+        List<String> awaited = Pattern.compile("(?m)^  must_have_done \\d+ (\\S+)").matcher(script).results()
+            .map(found -> "note_done " + found.group(1)).toList();
+        assertFalse(awaited.isEmpty(), script);
+        has(script, awaited.toArray(String[]::new));
     }
 
     @Test
