@@ -99,9 +99,12 @@ public final class AbsenceWords {
         if (absence.cause() == CauseKind.POWER_LOSS) {
             return Optional.of("lost power");
         }
-        if (absence.hasOtherDisk()) {
-            return Optional.of(absence.cause() == CauseKind.DISK_REPLACED ? "went down and came back with a new disk"
-                : "was shut down and came back with an older copy of the disk");
+        if (absence.cause() == CauseKind.DISK_REPLACED) {
+            boolean killed = absence.ending().filter(ending -> ending.kind() == Ending.Kind.VANISHED).isPresent();
+            return Optional.of((killed ? "was killed" : "went down") + " and came back with a new disk");
+        }
+        if (absence.cause() == CauseKind.DISK_RESTORED) {
+            return Optional.of("was shut down and came back with an older copy of the disk");
         }
         if (absence.culprit() != absence.node()) {
             return Optional.of("could not reach the active controller, node " + absence.culprit());

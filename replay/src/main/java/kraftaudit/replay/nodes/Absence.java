@@ -70,7 +70,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     }
 
     /** Whether the node came back with other files than it had left. */
-    public boolean hasOtherDisk() {
+    private boolean hasOtherDisk() {
         return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
     }
 
