@@ -122,7 +122,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         if (!rules.isEmpty()) {
             all.add(words(rules));
         }
-        return new Undecided(all, things.isEmpty() ? cut ? "F14 says how we know that there was more" : "--details says why"
+        return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14" : "--details says why"
             : cut ? reason + "; F14 tells about the later ones" : reason, rules);
     }
 

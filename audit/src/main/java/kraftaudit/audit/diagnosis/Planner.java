@@ -117,8 +117,8 @@ final class Planner {
         if (!starts || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
             return Optional.empty();
         }
-        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node. Then "
-            + "concatenate their verified.txt files on any machine and run the second, which says whether you can start.",
+        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node, and "
+            + "concatenate the verified.txt files into one. The second command reads it and says whether you can start.",
             List.of(), changes.stream().map(Task::verification).toList()));
     }
 

@@ -221,7 +221,7 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log for the reason why it stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Its text logs state no fatal error. If they are the newest ones, look for a kill, a reboot or a network failure in "
+            "Kafka logged no fatal error. If these are its newest logs, look for a kill, a reboot or a network failure in "
                 + "the logs of the machine or container.");
     }
 

@@ -165,9 +165,9 @@ final class LostBranches {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("Raft compares only offsets and epochs. A node follows the new quorum as soon as those happen to fit, and "
-                + "its old metadata is then overwritten.")
-            .needs(Action.of(Action.Type.STOP, ids, "Stop the controller now."))
+            .because("Raft compares only offsets and epochs. As soon as those happen to match, a node follows the new quorum and "
+                + "loses its old metadata.")
+            .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Start or restart no broker, and keep the copy of " + oldCopy + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old history in " + oldCopy + ".")
                 .tool("recover", "--from=" + Quote.shell(oldCopy) + " --voters " + voters + " --plan"));

@@ -126,8 +126,8 @@ final class CrashChecks {
         } else if (!unsure.isEmpty()) {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet.";
-            condition = "If all are running, these are copies of live nodes and this plan is not needed. If only some were down "
-                + "when they were copied, name those with --stopped=IDS and repeat the audit.";
+            condition = "You do not need this plan if they were all running when you copied them. If only some were down, "
+                + "repeat the audit with --stopped=IDS for those.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + " " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
@@ -210,10 +210,9 @@ final class CrashChecks {
         }
         List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
-        String what = "Kafka can elect " + Names.nodes("broker", leaders) + ", which may have lost messages, and the copies do "
-            + "not show where the logs end on " + Names.nodes("broker", unseen);
         Assessment assessment = doNotStart(losses, "The copies do not show whether a start is safe for "
-            + Names.count(partitions(losses).size(), "partition") + ".").because(what + ".")
+            + Names.count(partitions(losses).size(), "partition") + ".").because("Kafka can elect a leader that has lost messages, "
+            + "and the copies do not show where the logs end on " + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
         return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
             "it can become the leader of " + Names.some(partitions(losses).stream()) + ", and the copies do not show where the "
@@ -239,8 +238,8 @@ final class CrashChecks {
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class, IncidentWords.sentence(what)).about(unsure)
             .because("Their replicas end at different offsets. That is normal in copies of running nodes, and nothing in these "
                 + "files shows a crash.")
-            .needs(Action.of(Type.CHECK, "If the nodes are running, there is nothing to do. If they are down, do not start them "
-                + "before you have the plan for that.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "If the nodes are running, there is nothing to do. If they are down, run this "
+                + "command before you start them.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

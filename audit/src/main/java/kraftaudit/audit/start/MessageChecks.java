@@ -94,10 +94,9 @@ final class MessageChecks {
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
             "it would lead " + BrokerRows.names(alone) + " without its messages, which are in no folder of this capture",
-            Action.of(Type.CHECK, "Look for the missing partition folders: if they are there, only the copy lacks them. "
-                + "Otherwise "
-                + "put them or their disk back, or repeat the audit with copies of the other replicas. Go on only if they are "
-                + "gone for good: new messages will then reuse the lost offsets."));
+            Action.of(Type.CHECK, "Look for the missing partition folders on the node, on its other disks and on the other "
+                + "replicas, and repeat the audit with what you find. Go on only if they are gone for good, because new messages "
+                + "will reuse the lost offsets."));
     }
 
     private boolean hasLostDirectory(Replica replica) {
@@ -133,14 +132,15 @@ final class MessageChecks {
                 why == Why.NO_TOPIC_ID ? "Unless the folder is left from an earlier topic of "
                 + "that name, write partition.metadata with the id from the log (" + Problem.some(spare.stream()
                     .map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString())) + ")"
-                : "Give each folder its name back, without its indexes: with them, retention can delete the messages",
+                : "Give each folder its name back. The script moves the old indexes aside, because they could make retention "
+                    + "delete the messages",
                 this::takeBack)));
         Set<Replica> told = Collections.newSetFromMap(new IdentityHashMap<>());
         byCause.values().forEach(told::addAll);
         List<Replica> rest = rows.where(one -> (one.why() == Why.NO_TOPIC_ID || one.why() == Why.WRONG_NAME
             || one.why() == Why.UNKNOWN_PARTITION) && one.log().hasRecords() && !told.contains(one));
         add("N05", Effect.AT_RISK, rest, "its next start leaves " + Problem.some(rest.stream().map(Replica::place))
-            + " unused, for want of the right name or topic id",
+            + " unused, because the name or the topic id is wrong",
             Action.of(Type.CHECK, "Kafka fetches its partitions again from their leaders. Check that another replica leads, and "
                 + "that the disk has room for both. " + StrayFolders.of(analysis, node.id()).advice()));
     }
