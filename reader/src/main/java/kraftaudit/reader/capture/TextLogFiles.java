@@ -7,10 +7,11 @@ import kraftaudit.reader.text.Sniffer;
 
 /** Recognises text logs among the files that are not Kafka's own. */
 final class TextLogFiles {
-    /** Documents and programs quote logs. */
-    private static final Pattern NO_LOG =
-        Pattern.compile("(?is)\\._.*|.*\\.(md|rst|adoc|java|scala|py|sh|jar|class|ya?ml)");
-    private static final Pattern WEB_PAGE = Pattern.compile("(?is).*\\.html?");
+    private static final Pattern NO_TEXT = Pattern.compile("(?is)\\._.*|.*\\.(jar|class)");
+    /** Documents and programs quote logs, so one line or a stack trace is not enough. */
+    private static final Pattern DOCUMENT = Pattern.compile("(?is).*\\.(md|rst|adoc|html?|java|scala|py|sh|ya?ml)");
+    /** In the name of the folder and the archive in which Kafka ships its documentation. */
+    private static final String MANUAL = "site-docs";
 
     private TextLogFiles() {
     }
@@ -18,13 +19,17 @@ final class TextLogFiles {
     /** The file as a text log if its content is one, otherwise unchanged. */
     static CapturedFile recognised(CapturedFile file, Unpacker unpacker) {
         boolean candidate = file.kind() == FileKind.FOREIGN || file.kind() == FileKind.ALMOST && file.offset().isEmpty();
-        if (!candidate || file.length() == 0 || NO_LOG.matcher(file.ownName()).matches()) {
+        if (!candidate || file.length() == 0 || NO_TEXT.matcher(file.ownName()).matches()) {
+            return file;
+        }
+        boolean isDocument = DOCUMENT.matcher(file.ownName()).matches();
+        if (isDocument && file.name().contains(MANUAL)) {
             return file;
         }
         Sniffer.Verdict verdict;
         try (InputStream in = unpacker.read(file.path())) {
-            if (WEB_PAGE.matcher(file.ownName()).matches()) {
-                return Sniffer.isExportedPage(in) ? file.as(FileKind.TEXT_LOG, "") : file;
+            if (isDocument) {
+                return Sniffer.holdsLog(in) ? file.as(FileKind.TEXT_LOG, "") : file;
             }
             verdict = Sniffer.judge(in);
         } catch (IOException unreadable) {

@@ -1,6 +1,5 @@
 package kraftaudit.reader.text;
 
-import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -16,32 +15,20 @@ import org.apache.commons.csv.CSVRecord;
 
 /** An export in CSV, with or without a header. Kafka's text can be in any column. */
 final class CsvRecords extends Records {
-    /** A quote that is never closed must not fill the memory. */
-    private static final int LONGEST_RECORD = 1 << 22;
-
+    private final RecordReader in;
     private final CSVParser parser;
     private final Iterator<CSVRecord> rows;
     private final int column;
     private List<Integer> writers = List.of();
-    private int readOfRecord;
 
     /** Where Kafka's text is. */
     record Column(char delimiter, int index) {
     }
 
-    CsvRecords(Reader in, Column column) throws IOException {
+    CsvRecords(Reader source, Column column) throws IOException {
         this.column = column.index();
-        parser = format(column.delimiter()).parse(new FilterReader(in) {
-            @Override
-            public int read(char[] chars, int from, int length) throws IOException {
-                if (readOfRecord > LONGEST_RECORD) {
-                    throw new IOException("record too long");
-                }
-                int count = super.read(chars, from, length);
-                readOfRecord += count;
-                return count;
-            }
-        });
+        in = new RecordReader(source);
+        parser = format(column.delimiter()).parse(in);
         rows = parser.iterator();
     }
 
@@ -73,7 +60,7 @@ final class CsvRecords extends Records {
     @Override
     boolean advance() throws IOException {
         long line = parser.getCurrentLineNumber() + 1;
-        readOfRecord = 0;
+        in.beginRecord();
         try {
             if (!rows.hasNext()) {
                 return false;

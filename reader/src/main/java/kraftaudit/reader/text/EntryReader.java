@@ -73,7 +73,7 @@ public final class EntryReader {
         for (Line line = lines.next(); line != null; line = lines.next()) {
             number = line.number();
             highestNumber = Math.max(highestNumber, number);
-            accept(line.wrapped(), line.text().length());
+            line.wrapped().lines().forEach(one -> accept(one, one.text().length()));
             deliver(listener);
         }
     }
@@ -87,10 +87,19 @@ public final class EntryReader {
             }
             number = lines.number();
             shortened = lines.shortened();
-            accept(Wrapped.of(line), line.length());
+            Wrapped wrapped = Wrapped.of(line);
+            if (wrapped.writer().host().isEmpty()) {
+                accept(wrapped, line.length());
+            } else {
+                acceptOfSyslog(wrapped.lines(), line.length());
+            }
             acceptIndented(lines);
         }
         return true;
+    }
+
+    private void acceptOfSyslog(List<Wrapped> lines, int length) {
+        lines.forEach(one -> accept(one, length / lines.size()));
     }
 
     private void deliver(Consumer<Entry> listener) {

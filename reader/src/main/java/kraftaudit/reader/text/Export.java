@@ -59,7 +59,11 @@ final class Export {
         if (key.isPresent()) {
             return Optional.of(in -> new PairRecords(raw(in), key.get()));
         }
-        return CsvRecords.column(text.toString()).map(column -> in -> new CsvRecords(Lines.reader(in), column));
+        Optional<CsvRecords.Column> column = CsvRecords.column(text.toString());
+        if (column.isPresent()) {
+            return Optional.of(in -> new CsvRecords(Lines.reader(in), column.get()));
+        }
+        return YamlRecords.field(text.toString()).map(name -> in -> new YamlRecords(Lines.reader(in), name));
     }
 
     private static Optional<Unpacking> ofLines(List<Line> raw, byte[] sample) {

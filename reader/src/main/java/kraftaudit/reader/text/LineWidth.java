@@ -8,33 +8,44 @@ import java.util.stream.IntStream;
 /**
  * The width at which a terminal or a mail program has broken long lines.
  *
+ * @param tab  the distance between tab stops; 1 if the program counted characters
  * @param glue what was dropped at each break: a space, or nothing
  */
-record LineWidth(int columns, String glue) {
+record LineWidth(int columns, int tab, String glue) {
     private static final int NARROWEST = 40;
     private static final int WIDEST = 400;
     private static final int TAB = 8;
 
     /** Empty unless several lines go on in the next one. */
     static Optional<LineWidth> of(List<Line> sample) {
-        int widest = sample.stream().mapToInt(line -> columns(line.text())).max().orElse(0);
+        LineWidth onScreen = widest(sample, TAB);
+        LineWidth inCharacters = widest(sample, 1);
+        LineWidth width = inCharacters.fullLines(sample) > onScreen.fullLines(sample) ? inCharacters : onScreen;
+        int widest = width.columns;
         if (widest < NARROWEST || widest > WIDEST) {
             return Optional.empty();
         }
-        LineWidth width = new LineWidth(widest, "");
         List<String> broken = IntStream.range(1, sample.size()).filter(i -> width.continues(sample.get(i - 1), sample.get(i)))
             .mapToObj(i -> sample.get(i - 1).text()).toList();
         if (broken.size() < 2) {
             return Optional.empty();
         }
-        long nothingDropped = broken.stream().filter(line -> columns(line) == widest || line.endsWith(" ")).count();
-        return Optional.of(nothingDropped * 2 > broken.size() ? width : new LineWidth(widest, " "));
+        long nothingDropped = broken.stream().filter(line -> columns(line, width.tab) == widest || line.endsWith(" ")).count();
+        return Optional.of(nothingDropped * 2 > broken.size() ? width : new LineWidth(widest, width.tab, " "));
     }
 
-    private static int columns(String line) {
+    private static LineWidth widest(List<Line> sample, int tab) {
+        return new LineWidth(sample.stream().mapToInt(line -> columns(line.text(), tab)).max().orElse(0), tab, "");
+    }
+
+    private long fullLines(List<Line> sample) {
+        return sample.stream().filter(line -> columns(line.text(), tab) == columns).count();
+    }
+
+    private static int columns(String line, int tab) {
         int columns = 0;
         for (int i = 0; i < line.length() && columns <= WIDEST; i++) {
-            columns += line.charAt(i) == '\t' ? TAB - columns % TAB : 1;
+            columns += line.charAt(i) == '\t' ? tab - columns % tab : 1;
         }
         return columns;
     }
@@ -43,7 +54,7 @@ record LineWidth(int columns, String glue) {
     private boolean continues(Line line, Line next) {
         String text = next.text();
         int word = text.indexOf(' ') < 0 ? text.length() : text.indexOf(' ');
-        if (text.isEmpty() || columns(line.text()) + 1 + word <= columns || Heads.loggerAtEnd(line.text()) >= 0) {
+        if (text.isEmpty() || columns(line.text(), tab) + 1 + word <= columns || Heads.loggerAtEnd(line.text()) >= 0) {
             return false;
         }
         Line unwrapped = new Line(0, Wrapped.of(text));

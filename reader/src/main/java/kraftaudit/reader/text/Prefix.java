@@ -1,5 +1,6 @@
 package kraftaudit.reader.text;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a log system puts before each line. It is learnt from the lines that begin an entry, so no product has to be known. */
+/**
+ * What a log system puts before each line, and after it, as in a table. It is learnt from the lines that begin an entry, so no
+ * product has to be known.
+ */
 final class Prefix {
     private static final int LONGEST = 600;
     private static final int MOST_SHAPES = 4;
@@ -19,11 +23,15 @@ final class Prefix {
     /** Such as kafka-0. Other words, such as a level or a month, can change from one line of a writer to the next. */
     private static final Pattern NUMBERED_NAME = Pattern.compile("(?<![\\w.:-])[A-Za-z][A-Za-z_.-]*+[0-9][\\w.-]*+");
     private static final Pattern TIME = Pattern.compile("20[0-9]{2}-[0-9]{2}-[0-9]{2}T");
+    private static final Pattern AFTER_LOGGER =
+        Pattern.compile(" \\((?:org\\.apache\\.)?kafka\\.[\\w.$]++\\)(?: \\[[^\\]]++])?+(\\W.{0," + LONGEST + "})?$");
 
     private final List<Pattern> shapes;
+    private final Optional<Pattern> suffix;
 
-    private Prefix(List<Pattern> shapes) {
+    private Prefix(List<Pattern> shapes, Optional<Pattern> suffix) {
         this.shapes = shapes;
+        this.suffix = suffix;
     }
 
     /** Where an entry begins inside a line, after other text; -1 if none does. */
@@ -61,12 +69,25 @@ final class Prefix {
         }
         List<Pattern> shapes = counts.keySet().stream().sorted(Comparator.comparing(counts::get).reversed()).limit(MOST_SHAPES)
             .sorted(Comparator.comparingInt(String::length).reversed()).map(Pattern::compile).toList();
-        return shapes.isEmpty() ? Optional.empty() : Optional.of(new Prefix(shapes));
+        return shapes.isEmpty() ? Optional.empty() : Optional.of(new Prefix(shapes, suffix(sample)));
+    }
+
+    /** What follows the logger in most entries. */
+    private static Optional<Pattern> suffix(List<Line> sample) {
+        List<String> shapes = sample.stream().map(line -> AFTER_LOGGER.matcher(Wrapped.withoutColours(line.text())))
+            .filter(Matcher::find).map(end -> end.group(1) == null ? "" : punctuation(end.group(1).stripTrailing())).toList();
+        return shapes.stream().distinct().limit(MOST_SHAPES).filter(shape -> !shape.isEmpty())
+            .filter(shape -> Collections.frequency(shapes, shape) * 2 > shapes.size()).findFirst()
+            .map(shape -> Pattern.compile(shape + "\\s*+$"));
+    }
+
+    private static String shape(String prefix) {
+        String text = prefix.stripTrailing();
+        return text.length() == prefix.length() ? punctuation(text) : punctuation(text) + "(?:[ \\t]|$)";
     }
 
     /** A pattern for the same punctuation between other words. */
-    private static String shape(String prefix) {
-        String text = prefix.stripTrailing();
+    private static String punctuation(String text) {
         StringBuilder shape = new StringBuilder();
         for (Matcher part = PART.matcher(text); part.find();) {
             if (part.group(1) != null) {
@@ -75,7 +96,7 @@ final class Prefix {
                 shape.append(part.group(2) != null ? " ++" : Pattern.quote(part.group()));
             }
         }
-        return text.length() == prefix.length() ? shape.toString() : shape + "(?:[ \\t]|$)";
+        return shape.toString();
     }
 
     /** A system that keeps an entry in one record puts nothing before its further lines. */
@@ -85,11 +106,17 @@ final class Prefix {
             for (Pattern shape : shapes) {
                 Matcher prefix = shape.matcher(line);
                 if (prefix.lookingAt()) {
-                    return new Wrapped(writer(prefix.group()), stamp(prefix.group()), line.substring(prefix.end()), false);
+                    return new Wrapped(writer(prefix.group()), stamp(prefix.group()),
+                        withoutSuffix(line.substring(prefix.end())), false);
                 }
             }
         }
-        return new Wrapped(Wrapped.SAME_WRITER, Stamp.NONE, line, false);
+        return new Wrapped(Wrapped.SAME_WRITER, Stamp.NONE, withoutSuffix(line), false);
+    }
+
+    private String withoutSuffix(String line) {
+        return suffix.map(shape -> shape.matcher(line).region(Math.max(0, line.length() - LONGEST), line.length()))
+            .filter(Matcher::find).map(end -> line.substring(0, end.start())).orElse(line);
     }
 
     private static Writer writer(String prefix) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Tells from the beginning of a file whether it is a text log. Its name does not matter. */
+/** Tells from the content of a file whether it is a text log. Its name does not matter. */
 public final class Sniffer {
     /** How the loggers begin that only other programs have. */
     static final List<String> OTHER_PROGRAMS = List.of("org.apache.kafka.connect.", "org.apache.kafka.streams.",
@@ -48,14 +48,19 @@ public final class Sniffer {
         UNKNOWN
     }
 
-    /** Whether the bytes begin like a {@link Verdict#TEXT_LOG}. */
+    /** Whether the bytes are a {@link Verdict#TEXT_LOG}. */
     public static boolean isTextLog(InputStream in) throws IOException {
         return judge(in) == Verdict.TEXT_LOG;
     }
 
-    /** Whether a web page is an export of a node's log. */
-    public static boolean isExportedPage(InputStream in) throws IOException {
-        return isExportedPage(text(in.readNBytes(SECOND_LOOK)));
+    /** Whether a document or a program is an export of a node's log, or has several of its lines. */
+    public static boolean holdsLog(InputStream in) throws IOException {
+        byte[] head = in.readNBytes(SECOND_LOOK);
+        return !isBinary(head) && (isExportedPage(text(head)) || KafkaLines.areIn(head, in));
+    }
+
+    static boolean hasEntryOfNode(String text) {
+        return OF_NODE.matcher(text).find() && OF_ENTRY.matcher(text).find();
     }
 
     private static boolean isExportedPage(String text) throws IOException {
@@ -68,13 +73,16 @@ public final class Sniffer {
             return Verdict.UNKNOWN;
         }
         Verdict verdict = judge(first);
-        if (first.length < FIRST_LOOK || verdict == Verdict.TEXT_LOG && OF_NODE.matcher(text(first)).find()) {
+        if (verdict == Verdict.TEXT_LOG && OF_NODE.matcher(text(first)).find()) {
             return verdict;
         }
         byte[] rest = in.readNBytes(SECOND_LOOK - FIRST_LOOK);
-        byte[] head = Arrays.copyOf(first, FIRST_LOOK + rest.length);
-        System.arraycopy(rest, 0, head, FIRST_LOOK, rest.length);
-        return judge(head);
+        byte[] head = Arrays.copyOf(first, first.length + rest.length);
+        System.arraycopy(rest, 0, head, first.length, rest.length);
+        if (rest.length > 0) {
+            verdict = judge(head);
+        }
+        return verdict == Verdict.TEXT_LOG || KafkaLines.areIn(head, in) ? Verdict.TEXT_LOG : verdict;
     }
 
     /** The first block that is not empty. A log that was truncated while Kafka wrote to it begins with zeros. */
@@ -87,7 +95,7 @@ public final class Sniffer {
         return block;
     }
 
-    private static String text(byte[] head) {
+    static String text(byte[] head) {
         return new String(head, StandardCharsets.ISO_8859_1).replace("\0", "");
     }
 
@@ -118,7 +126,7 @@ public final class Sniffer {
         }
         boolean hasLayout = entries.stream().anyMatch(entry -> entry.origin() == Entry.Origin.LOGGER);
         boolean isStackTrace = !entries.isEmpty() && tally.notUnderstood() * 2 <= tally.lines();
-        if ((hasLayout || isStackTrace) && OF_KAFKA.matcher(text).find() || ofNode && OF_ENTRY.matcher(text).find()) {
+        if ((hasLayout || isStackTrace) && OF_KAFKA.matcher(text).find() || hasEntryOfNode(text)) {
             return Verdict.TEXT_LOG;
         }
         return hasLayout ? Verdict.SOMETHING_ELSE : Verdict.UNKNOWN;

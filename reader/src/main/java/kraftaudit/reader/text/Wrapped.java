@@ -1,8 +1,10 @@
 package kraftaudit.reader.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A line without what Compose, Docker, Kubernetes, journald, syslog or a quoting mail program put around it.
@@ -23,8 +25,9 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
     private static final Pattern SYSLOG =
         Pattern.compile("\\p{L}{3,4}\\.? [ 0-9]?[0-9] [0-9]{2}:[0-9]{2}:[0-9]{2}(?:\\.[0-9]{1,9})? " + PROGRAM);
     private static final Pattern QUOTES = Pattern.compile("(?:> ?){1,8}+(?!>)");
-    /** How rsyslog writes a tab. */
+    /** How rsyslog writes a tab and a line break. */
     private static final String ESCAPED_TAB = "#011";
+    private static final String ESCAPED_BREAK = "#012";
 
     static Wrapped of(String raw) {
         if (raw.startsWith("[2") || raw.startsWith("\t") || raw.isEmpty()) {
@@ -48,6 +51,15 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
         }
         Matcher syslog = SYSLOG.matcher(line);
         return syslog.lookingAt() ? ofJournal(syslog, Stamp.NONE, line) : afterName(Writer.PLAIN, line);
+    }
+
+    /** The lines of an entry that rsyslog wrote as one. In a JSON layout, a client's text must not begin a line. */
+    List<Wrapped> lines() {
+        if (partial || text.startsWith("{") || !text.contains(ESCAPED_BREAK) && !text.startsWith(ESCAPED_TAB)) {
+            return List.of(this);
+        }
+        return Stream.of(text.split("(#015)?" + ESCAPED_BREAK))
+            .map(line -> new Wrapped(writer, stamp, line.replace(ESCAPED_TAB, "\t"), false)).toList();
     }
 
     static String withoutColours(String line) {
@@ -93,9 +105,7 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
 
     private static Wrapped ofJournal(Matcher program, Stamp stamp, String line) {
         long pid = program.group(3) == null ? 0 : Long.parseLong(program.group(3));
-        String text = line.substring(program.end());
-        return new Wrapped(new Writer(program.group(1), program.group(2), pid), stamp,
-            text.startsWith(ESCAPED_TAB) ? "\t" + text.substring(ESCAPED_TAB.length()) : text, false);
+        return new Wrapped(new Writer(program.group(1), program.group(2), pid), stamp, line.substring(program.end()), false);
     }
 
     /** Docker's json-file driver and {@code journalctl -o json}. Any other object may be an entry in a JSON layout. */
