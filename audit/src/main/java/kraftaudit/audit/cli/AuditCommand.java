@@ -44,6 +44,7 @@ import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.capture.FileKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -290,8 +291,19 @@ final class AuditCommand extends CaptureCommand {
     /** Only the text has a form for text logs and settings alone. */
     @Override
     Capture find(Archives archives) throws WrongUsage, ArchiveRefused, NothingFound {
-        return format == Format.TEXT ? CaptureFinder.findWithTextLogsOrSettings(archives.given(input().paths()))
-            : super.find(archives);
+        if (format == Format.TEXT) {
+            return CaptureFinder.findWithTextLogsOrSettings(archives.given(input().paths()));
+        }
+        try {
+            return super.find(archives);
+        } catch (NothingFound noDirectory) {
+            Capture rest = CaptureFinder.findWithTextLogsOrSettings(archives.given(input().paths()));
+            if (rest.others().stream().noneMatch(file -> file.kind() == FileKind.SERVER_SETTINGS)) {
+                throw noDirectory;
+            }
+            throw new NothingFound(input().paths().stream().map(path -> path + ": no log directory in it, and the answer for "
+                + "settings alone exists only as text; leave out --format").toList());
+        }
     }
 
     @Override

@@ -145,7 +145,7 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
 
     /** A port can be given by its name. 0 if it is unknown. */
     private int number(JsonNode port) {
-        return pod(workload).findParents("containerPort").stream().filter(named -> named.path("name").equals(port)).findFirst()
+        return pod(workload).findParents("containerPort").stream().filter(named -> port.equals(named.get("name"))).findFirst()
             .map(named -> named.get("containerPort")).orElse(port).asInt(0);
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;
+import kraftaudit.reader.settings.Jvm;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Launch.Credential;
 import kraftaudit.reader.settings.Launch.Fault;
@@ -99,7 +100,8 @@ final class StartScript {
         Launch launch = new Launch(container.name(), name.image(), name.release(), whole, container.files(), container.hosts(),
             container.replicas(), whole ? clusterId() : Optional.empty(), showsAll ? obstacles() : List.of(),
             container.site(), whole && !container.mount().exists() ? lacking() : Set.of(),
-            ignoresVariables ? List.of() : ignored());
+            ignoresVariables ? List.of() : ignored(),
+            showsAllVariables() ? JvmOptions.of(container.image(), name.image(), variables) : Jvm.UNKNOWN);
         return new Described(usesFile ? container.mount().text().orElse("") : "", settings, launch);
     }
 

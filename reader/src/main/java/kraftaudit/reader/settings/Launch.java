@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public record Launch(String name, Image image, Optional<String> release, boolean whole, List<String> files, Set<String> hosts,
     int replicas, Optional<String> clusterId, List<Obstacle> obstacles, Site site, Set<Credential> lacking,
-    List<String> ignored) {
+    List<String> ignored, Jvm jvm) {
     /** Whose start script turns variables into settings. */
     public enum Image {
         APACHE, CONFLUENT, BITNAMI,
@@ -51,6 +51,6 @@ public record Launch(String name, Image image, Optional<String> release, boolean
     /** For a properties file, which is read as it is. */
     public static Launch ofFile(String name, boolean whole, List<String> files) {
         return new Launch(name, Image.OTHER, Optional.empty(), whole, files, Set.of(), 0, Optional.empty(), List.of(),
-            Site.UNKNOWN, Set.of(), List.of());
+            Site.UNKNOWN, Set.of(), List.of(), Jvm.UNKNOWN);
     }
 }

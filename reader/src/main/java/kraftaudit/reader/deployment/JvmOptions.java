@@ -1,0 +1,71 @@
+package kraftaudit.reader.deployment;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.reader.settings.Jvm;
+import kraftaudit.reader.settings.Launch.Image;
+import kraftaudit.reader.settings.Shape;
+
+/** What an image's launch script and kafka-run-class.sh pass on to Java. */
+final class JvmOptions {
+    private static final String HEAP = "KAFKA_HEAP_OPTS";
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,12})([kmg]?)");
+    private static final Pattern OTHER_HEAP = Pattern.compile("-Xm[sx]|HeapSize");
+    private static final Pattern OTHER_JMX = Pattern.compile("jmxremote\\.(host|port)=");
+
+    private JvmOptions() {
+    }
+
+    /** @param reference the image as the file names it */
+    static Jvm of(String reference, Image image, Map<String, String> variables) {
+        if (image == Image.OTHER || reference.contains("kafka-native")) {
+            return Jvm.UNKNOWN;
+        }
+        return new Jvm(isHeapInverted(variables), jmxPort(image, variables));
+    }
+
+    private static boolean isHeapInverted(Map<String, String> variables) {
+        String options = variables.getOrDefault(HEAP, "");
+        if (hidesOptions(options) || options.contains("HeapSize") || maySet(variables, OTHER_HEAP)) {
+            return false;
+        }
+        Optional<Long> initial = size(options, "-Xms");
+        Optional<Long> maximum = size(options, "-Xmx");
+        return initial.isPresent() && maximum.isPresent() && initial.get() > maximum.get();
+    }
+
+    /** The last of an option counts. */
+    private static Optional<Long> size(String options, String name) {
+        return Stream.of(options.split("\\s+")).filter(option -> option.startsWith(name)).reduce((earlier, later) -> later)
+            .map(option -> SIZE.matcher(option.substring(name.length()).toLowerCase(Locale.ROOT))).filter(Matcher::matches)
+            .map(size -> Long.parseLong(size.group(1)) << switch (size.group(2)) {
+                case "k" -> 10;
+                case "m" -> 20;
+                case "g" -> 30;
+                default -> 0;
+            });
+    }
+
+    /** Apache's and Confluent's scripts copy KAFKA_JMX_PORT to JMX_PORT. */
+    private static OptionalInt jmxPort(Image image, Map<String, String> variables) {
+        String ofImage = image == Image.BITNAMI ? "" : variables.getOrDefault("KAFKA_JMX_PORT", "");
+        String port = ofImage.isEmpty() ? variables.getOrDefault("JMX_PORT", "") : ofImage;
+        boolean isKnown = port.matches("[1-9][0-9]{0,4}") && !maySet(variables, OTHER_JMX);
+        return isKnown ? OptionalInt.of(Integer.parseInt(port)) : OptionalInt.empty();
+    }
+
+    /** Whether a variable other than that for the heap may have such an option. */
+    private static boolean maySet(Map<String, String> variables, Pattern option) {
+        return variables.keySet().stream().filter(name -> name.matches(".*_(OPTS|OPTIONS|ARGS)") && !name.equals(HEAP))
+            .map(variables::get).anyMatch(options -> hidesOptions(options) || option.matcher(options).find());
+    }
+
+    private static boolean hidesOptions(String options) {
+        return options.contains(Shape.UNKNOWN) || options.contains("@");
+    }
+}
