@@ -159,7 +159,7 @@ final class ConnectionChecks {
         Optional<String> protocol = node.protocol(name);
         Optional<String> mechanism = node.text(BROKER_MECHANISM).filter(any -> usesSasl(protocol));
         Optional<Endpoint> address = node.address(name).filter(own -> !own.host().isEmpty() && !isTemplate(node))
-            .filter(own -> analysis.last().offset() >= 0 || !ContainerChecks.covers(node, own));
+            .filter(own -> analysis.last().offset() >= 0 || !AdvertisedAddresses.covers(node, own));
         String same = "Give all brokers the same inter-broker listener, protocol and SASL mechanism, and restart.";
         for (NodeSettings other : settings.brokers()) {
             if (other == node) {

@@ -99,6 +99,12 @@ class DeploymentMistakesTest {
         "KAFKA_LOG_DIRS | KAFKA_CFG_LOG_DIRS | KAFKA_CFG_LOG_DIRS has no effect. Did you mean KAFKA_LOG_DIRS?",
         "KAFKA_LOG_DIRS: /data/kafka | KAFKA_NUM_PARTITION: 3 | Did you mean KAFKA_NUM_PARTITIONS?",
         "KAFKA_LOG_DIRS: /data/kafka | KAFKA_MIN_INSYNC_REPLICAS: 4 | min.insync.replicas asks for more brokers",
+        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m | -Xms in KAFKA_HEAP_OPTS is larger than -Xmx",
+        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_HEAP_OPTS: -Xmx1m -Xms1024M -Xmx1g | " + STARTS,
+        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m\\n      KAFKA_OPTS: -Xmx2g | " + STARTS,
+        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_JMX_PORT: 9093 | QUORUM cannot bind port 9093, because that is also its JMX port",
+        "KAFKA_LOG_DIRS: /data/kafka | JMX_PORT: 9092 | also its JMX port",
+        "KAFKA_LOG_DIRS: /data/kafka | JMX_PORT: 9092\\n      KAFKA_JMX_PORT: 9101 | " + STARTS,
         "VOTERS: 1@k1:9093,2@k2:9093,3@ | BOOTSTRAP_SERVERS: k1:9093, | KAFKA_CONTROLLER_QUORUM_VOTERS is not set",
         "KAFKA_PROCESS_ROLES: broker,controller | KAFKA_ZOOKEEPER_CONNECT: z:2181 | process.roles is not set"})
     void inCompose(String sound, String changed, String words) throws IOException {
@@ -130,6 +136,27 @@ class DeploymentMistakesTest {
         assertTrue(said(parallel).contains("Set publishNotReadyAddresses"));
         check(parallel, "None,", "None, publishNotReadyAddresses: true,", UNKNOWN);
         check(probed, "{port: clients}", "{port: 9093}", UNKNOWN);
+    }
+
+    @Test
+    void aPortWithoutANameIsNoProbe() throws IOException {
+        check(MANIFESTS.replace("targetPort: clients", "targetPort: 9092"), "name: clients, ", "", UNKNOWN);
+    }
+
+    /** The kubelet writes only the pod's bare and fully qualified names into /etc/hosts. */
+    @ParameterizedTest
+    @CsvSource({"k-0, false", "k-0.pods.prod.svc.cluster.local, false", "k-0.pods, true", "k-0.pods.prod.svc, true"})
+    void theOnlyVoterNeedsItsServiceForAShortName(String host, boolean waits) throws IOException {
+        String said = said(MANIFESTS.replace("        env:", "        readinessProbe: {tcpSocket: {port: 9092}}\n        env:")
+            .replace("replicas: 2", "replicas: 1").replaceAll("'0@.*'", "'0@" + host + ":9093'"));
+        assertEquals(waits, said.contains("publishNotReadyAddresses"), said);
+    }
+
+    @Test
+    void settingsAloneHaveNoJson() throws IOException {
+        Ran ran = Ran.run("audit", "--format", "json", Files.writeString(folder.resolve("compose.yaml"), COMPOSE).toString());
+        assertEquals(ExitCode.INPUT, ran.code());
+        assertTrue(ran.err().replaceAll("\\s+", " ").contains("settings alone exists only as text"), ran.err());
     }
 
     /** StorageTool of 3.6 calls Uuid.fromString, and that of 3.7 takes the text as it is. */

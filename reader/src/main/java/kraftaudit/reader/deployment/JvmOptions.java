@@ -15,6 +15,7 @@ import kraftaudit.reader.settings.Shape;
 final class JvmOptions {
     private static final String HEAP = "KAFKA_HEAP_OPTS";
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,12})([kmg]?)");
+    private static final Map<String, Integer> BITS_OF_UNIT = Map.of("", 0, "k", 10, "m", 20, "g", 30);
     private static final Pattern OTHER_HEAP = Pattern.compile("-Xm[sx]|HeapSize");
     private static final Pattern OTHER_JMX = Pattern.compile("jmxremote\\.(host|port)=");
 
@@ -34,21 +35,16 @@ final class JvmOptions {
         if (hidesOptions(options) || options.contains("HeapSize") || maySet(variables, OTHER_HEAP)) {
             return false;
         }
-        Optional<Long> initial = size(options, "-Xms");
-        Optional<Long> maximum = size(options, "-Xmx");
+        Optional<Double> initial = size(options, "-Xms");
+        Optional<Double> maximum = size(options, "-Xmx");
         return initial.isPresent() && maximum.isPresent() && initial.get() > maximum.get();
     }
 
     /** The last of an option counts. */
-    private static Optional<Long> size(String options, String name) {
+    private static Optional<Double> size(String options, String name) {
         return Stream.of(options.split("\\s+")).filter(option -> option.startsWith(name)).reduce((earlier, later) -> later)
             .map(option -> SIZE.matcher(option.substring(name.length()).toLowerCase(Locale.ROOT))).filter(Matcher::matches)
-            .map(size -> Long.parseLong(size.group(1)) << switch (size.group(2)) {
-                case "k" -> 10;
-                case "m" -> 20;
-                case "g" -> 30;
-                default -> 0;
-            });
+            .map(size -> Math.scalb(Double.parseDouble(size.group(1)), BITS_OF_UNIT.get(size.group(2))));
     }
 
     /** Apache's and Confluent's scripts copy KAFKA_JMX_PORT to JMX_PORT. */
