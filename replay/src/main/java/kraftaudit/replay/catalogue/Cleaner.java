@@ -34,6 +34,7 @@ public final class Cleaner {
     private static final Pattern QUOTED = Pattern.compile("(?<![A-Za-z])(['\"`])(.*?)(?:\\1(?![A-Za-z])|$)");
     private static final Pattern BRACES = Pattern.compile("\\{.*(?:\\}|$)");
     private static final Pattern ASSIGNED = Pattern.compile(" ?= ?");
+    private static final Pattern ZOOKEEPER_CODE = Pattern.compile("KeeperErrorCode=(?:[A-Z][a-z]{1,12}){2,4}");
     private static final Pattern WORD = Pattern.compile("([(\\[]*+)(.*?)([)\\].,:;!?]*)");
 
     private Cleaner() {
@@ -79,6 +80,9 @@ public final class Cleaner {
         int equals = core.indexOf('=');
         if (equals < 0) {
             return HARMLESS.matcher(core).matches() || IS_NAME.matcher(core + ")").matches() ? word : HIDDEN;
+        }
+        if (ZOOKEEPER_CODE.matcher(core).matches()) {
+            return word;
         }
         String key = core.substring(0, equals);
         if (!HARMLESS.matcher(key).matches()) {
