@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.logs.LogSystem;
@@ -97,6 +98,63 @@ class ExportedLogsTest {
         assertTrue(alone.flat().startsWith("These files look like text logs, but their form was not understood"), alone.out());
     }
 
+    private static String exported(String log, String form) {
+        List<String> lines = log.lines().toList();
+        return switch (form) {
+            case "table.md" -> "| pod | line |\n|--|--|\n" + log.replaceAll("(?m)^.*$", "| kafka-0 | $0 |");
+            case "records.yaml" -> lines.stream().map(line -> "---\ntextPayload: '" + line.replace("'", "''")
+                + "'\nlabels: {pod_name: kafka-0}\n").collect(Collectors.joining());
+            case "list.yml" -> lines.stream().map(line -> "- host: k1\n  text: \"" + line.replace("\\", "\\\\")
+                .replace("\"", "\\\"").replace(" INFO ", " INFO\n    ") + "\"\n").collect(Collectors.joining());
+            case "rfc5424.log" -> escaped(log).replaceAll("(?m)^", "<14>1 - k1 kafka 12 - - ");
+            case "messages" -> escaped(log).replaceAll("(?m)^", "Dec 25 21:25:18 k1 kafka[12]: ");
+            default -> log.replaceAll("(.{80})(?=.)", "$1\n");
+        };
+    }
+
+    private static String escaped(String log) {
+        return log.strip().replaceAll("\n(?!\\[20)", "#012").replace("\t", "#011");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table.md", "records.yaml", "list.yml", "rfc5424.log", "messages", "folded.txt"})
+    void anExportIsReadWhateverItsName(String name) throws IOException {
+        Files.writeString(folder.resolve(name), exported(real(HALTED), name));
+        for (String command : List.of("logs", "audit")) {
+            String said = Ran.run(command, folder.toString()).flat();
+            assertTrue(said.matches("Node 1 halted at \\S+ \\S+ no space left on device .*") && !said.contains("Not exam"), said);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"notes.md", "page.html", "data.py", "values.yaml", "output"})
+    void severalLinesAnywhereInAFileEndTheAllClear(String name) throws IOException {
+        Files.writeString(folder.resolve("server.log"), START);
+        String quoted = "say(\"WARN [Broker id=1] Something (kafka.server.BrokerServer)\")\n";
+        Files.writeString(folder.resolve(name), "Nothing of Kafka's.\n".repeat(20_000) + quoted.repeat(3));
+        String said = Ran.run("logs", folder.toString()).flat();
+        assertTrue(said.contains("lines of " + name + ", which were not understood"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aHaltStaysAHaltWhenTheLogEndsEarlyInTheNextStart(int lines) throws IOException {
+        List<String> log = real(HALTED).lines().toList();
+        int halt = log.indexOf(log.stream().filter(line -> line.contains("Shutdown broker because")).findFirst().orElseThrow());
+        String said = logs(String.join("\n", log.subList(0, halt + 1 + lines))).flat();
+        assertTrue(said.startsWith("Node 1 halted") && said.contains("began to start") && !said.contains("kept running"), said);
+    }
+
+    @Test
+    void aRefusedNumberOfThreadsIsExplainedOnce() throws IOException {
+        String paste = "[2026-03-02 10:00:00,000] ERROR Cluster default configs could not be applied: [num.io.threads] "
+            + "(kafka.server.DynamicBrokerConfig)\norg.apache.kafka.common.config.ConfigException: Invalid value Dynamic thread "
+            + "count update validation failed for num.io.threads=8, value should not be greater than double the current value 2 "
+            + "for configuration Invalid dynamic configuration\n";
+        assertTrue(logs(paste).flat().contains("num.io.threads=8 is too far"));
+        assertEquals(1, Ran.run("explain", paste).flat().split("Next:").length - 1);
+    }
+
     @Test
     void theLogOfAnotherClusterIsNamed() throws IOException {
         Samples.copy(Captures.folder("migration-5-finalised"), folder.resolve("capture"));
@@ -108,7 +166,9 @@ class ExportedLogsTest {
     @Test
     void documentationAndOtherProgramsAreNoNodes() throws IOException {
         Files.writeString(folder.resolve("security.html"), "<pre>\n" + FAILS + "</pre>");
-        Files.writeString(folder.resolve("connect.log"), OF_CONNECT);
+        Files.writeString(Files.createDirectory(folder.resolve("site-docs")).resolve("ops.md"), START.repeat(3) + FAILS);
+        Files.writeString(folder.resolve("start.sh"), ("# " + START).repeat(3));
+        Files.writeString(folder.resolve("connect.log"), OF_CONNECT.repeat(3));
         Ran alone = logs(START);
         assertEquals(alone.out(), Ran.run("logs", folder.toString()).out());
         String compose = START.replaceAll("(?m)^", "kafka-1  | ") + OF_CONNECT.replaceAll("(?m)^", "connect  | ");
@@ -118,6 +178,7 @@ class ExportedLogsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"java.nio.file.NoSuchFileException: config/sever.properties | config/sever.properties",
         "org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists | runs with ZooKeeper",
+        "org.apache.zookeeper.KeeperException$NoAuthException: KeeperErrorCode = NoAuth | KeeperErrorCode=NoAuth",
         "org.apache.kafka.common.KafkaException: Socket server failed to bind to a:93: Permission denied. | below 1024"})
     void theCauseOfAFailedStartIsNamed(String exception, String words) throws IOException {
         String said = logs(START + "[2026-03-02 10:00:00,300] INFO [SharedServer id=1] Starting SharedServer (kafka.server.S)\n"

@@ -24,7 +24,7 @@ final class Prefix {
     private static final Pattern NUMBERED_NAME = Pattern.compile("(?<![\\w.:-])[A-Za-z][A-Za-z_.-]*+[0-9][\\w.-]*+");
     private static final Pattern TIME = Pattern.compile("20[0-9]{2}-[0-9]{2}-[0-9]{2}T");
     private static final Pattern AFTER_LOGGER =
-        Pattern.compile(" \\((?:org\\.apache\\.)?kafka\\.[\\w.$]++\\)(?: \\[[^\\]]++])?+(\\W.{0," + LONGEST + "})?$");
+        Pattern.compile(" \\((?:org\\.apache\\.)?kafka\\.[\\w.$]++\\)([\\s|'\"<,;].{0," + LONGEST + "})$");
 
     private final List<Pattern> shapes;
     private final Optional<Pattern> suffix;
@@ -74,11 +74,18 @@ final class Prefix {
 
     /** What follows the logger in most entries. */
     private static Optional<Pattern> suffix(List<Line> sample) {
-        List<String> shapes = sample.stream().map(line -> AFTER_LOGGER.matcher(Wrapped.withoutColours(line.text())))
-            .filter(Matcher::find).map(end -> end.group(1) == null ? "" : punctuation(end.group(1).stripTrailing())).toList();
+        List<String> shapes = sample.stream().flatMap(line -> afterLogger(Wrapped.withoutColours(line.text())).stream())
+            .map(Prefix::punctuation).toList();
         return shapes.stream().distinct().limit(MOST_SHAPES).filter(shape -> !shape.isEmpty())
             .filter(shape -> Collections.frequency(shapes, shape) * 2 > shapes.size()).findFirst()
             .map(shape -> Pattern.compile(shape + "\\s*+$"));
+    }
+
+    private static Optional<String> afterLogger(String line) {
+        if (Heads.loggerAtEnd(line) >= 0) {
+            return Optional.of("");
+        }
+        return AFTER_LOGGER.matcher(line).results().findFirst().map(end -> end.group(1).stripTrailing());
     }
 
     private static String shape(String prefix) {

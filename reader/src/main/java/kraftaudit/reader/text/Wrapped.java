@@ -105,7 +105,9 @@ record Wrapped(Writer writer, Stamp stamp, String text, boolean partial) {
 
     private static Wrapped ofJournal(Matcher program, Stamp stamp, String line) {
         long pid = program.group(3) == null ? 0 : Long.parseLong(program.group(3));
-        return new Wrapped(new Writer(program.group(1), program.group(2), pid), stamp, line.substring(program.end()), false);
+        String text = line.substring(program.end());
+        return new Wrapped(new Writer(program.group(1), program.group(2), pid), stamp,
+            text.startsWith(ESCAPED_TAB) ? "\t" + text.substring(ESCAPED_TAB.length()) : text, false);
     }
 
     /** Docker's json-file driver and {@code journalctl -o json}. Any other object may be an entry in a JSON layout. */

@@ -22,7 +22,8 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 /** An export in YAML, with a document or an element of a list for each record. Kafka's text can have any key, at any depth. */
 final class YamlRecords extends Records {
     private static final int DEEPEST = 64;
-    private static final int MOST_WAITING = 1000;
+    private static final int MOST_WAITING = 1 << 17;
+    private static final int CHARACTERS_PER_TEXT = 128;
 
     private final RecordReader in;
     private final Iterator<Event> events;
@@ -30,6 +31,7 @@ final class YamlRecords extends Records {
     private final Deque<Parent> open = new ArrayDeque<>();
     /** The texts of the current record. Its writer can come after them. */
     private final List<ScalarEvent> texts = new ArrayList<>();
+    private int waiting;
     private String writer = "";
     /** The first key whose value is an entry; null until there is one. */
     private String firstKey;
@@ -80,8 +82,8 @@ final class YamlRecords extends Records {
             }
             accept(events.next());
             return true;
-        } catch (YAMLException malformed) {
-            // Its message quotes the text.
+        } catch (YAMLException | IllegalArgumentException | IndexOutOfBoundsException malformed) {
+            // The parser lets the last two through for odd escapes and surrogates. Its messages quote the text.
             throw new IOException("the YAML is malformed there");
         }
     }
@@ -105,9 +107,10 @@ final class YamlRecords extends Records {
             open.element().expectsKey = !open.element().expectsKey;
         }
         boolean endsRecord = open.isEmpty() || endsNode && !open.element().isMapping && !texts.isEmpty();
-        if (endsRecord || texts.size() == MOST_WAITING) {
+        if (endsRecord || waiting > MOST_WAITING) {
             texts.forEach(text -> add(text.getStartMark().getLine() + 1L, 0, writer, text.getValue()));
             texts.clear();
+            waiting = 0;
             writer = "";
         }
     }
@@ -117,6 +120,7 @@ final class YamlRecords extends Records {
             parent.key = scalar.getValue();
         } else if (parent.key.equals(field) || beginsEntry(scalar.getValue())) {
             texts.add(scalar);
+            waiting += scalar.getValue().length() + CHARACTERS_PER_TEXT;
             firstKey = firstKey == null ? parent.key : firstKey;
             isQuoted = !scalar.isPlain();
         } else if (namesWriter(parent.key) && writer.length() < Lines.LONGEST) {
