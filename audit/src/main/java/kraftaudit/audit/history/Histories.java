@@ -18,6 +18,7 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
@@ -80,6 +81,11 @@ public final class Histories {
     public List<Absence> lostLeads() {
         Set<Term> told = noticed.stream().flatMap(absence -> absence.lostTerm().stream()).collect(Collectors.toSet());
         return absences.lostLeads().stream().filter(absence -> !told.contains(absence.lostTerm().orElseThrow())).toList();
+    }
+
+    /** See {@link Absences#reach}. */
+    public Reachability reach(Absence lostLead) {
+        return absences.reach(lostLead);
     }
 
     /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */

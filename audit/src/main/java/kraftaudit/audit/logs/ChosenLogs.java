@@ -58,7 +58,8 @@ public record ChosenLogs(List<Node> nodes, List<LogTrouble> trouble, List<TextLo
         private boolean wants(LogTrouble trouble) {
             return trouble.events().stream()
                 .anyMatch(event -> wants(event.first(), event.last(), event.kind(), Optional.of(event)))
-                || trouble.endings().stream().anyMatch(ending -> wants(ending.at(), ending.at(), LogRow.END, ending.cause()));
+                || trouble.endings().stream().anyMatch(ending -> wants(ending.at(), ending.at(), LogRow.END, ending.cause()))
+                || trouble.missing().filter(gone -> wants(gone.since(), gone.since(), LogRow.END, Optional.empty())).isPresent();
         }
 
         private boolean isOfKind(LogEvent event) {

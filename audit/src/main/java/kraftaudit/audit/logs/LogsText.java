@@ -11,7 +11,6 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.report.Page;
-import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
@@ -19,6 +18,7 @@ import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Missing;
 
 /** The text of {@code logs}: the most urgent trouble, then the story of each node. */
 public final class LogsText {
@@ -94,19 +94,15 @@ public final class LogsText {
         }
     }
 
-    /** A shutdown is no trouble, but a screen without trouble must not hide that a node is missing. */
+    /** A recent shutdown is no trouble, but a screen without trouble must not hide that a node is missing. */
     private static List<String> notBack(ChosenLogs logs) {
         List<NodeLog> all = logs.nodes().stream().map(ChosenLogs.Node::log)
             .filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent()).toList();
-        boolean othersRun = all.stream().flatMap(log -> log.current().stream()).anyMatch(LogsText::serves);
+        boolean othersRun = all.stream().flatMap(log -> log.current().stream()).anyMatch(Missing::serves);
         return all.stream().filter(log -> othersRun && !logs.filtered()).flatMap(log -> log.current()
-            .filter(process -> !serves(process)).map(process -> "The log of " + LogWords.node(log) + " ends "
+            .filter(process -> !Missing.serves(process)).map(process -> "The log of " + LogWords.node(log) + " ends "
                 + (process.ending().isPresent() ? "with a shutdown" : "during a start") + ", at "
                 + LogWords.time(process.last()) + ".").stream()).toList();
-    }
-
-    private static boolean serves(KafkaProcess process) {
-        return process.ending().isEmpty() && (process.ready().isPresent() || !process.startSeen());
     }
 
     private static String sentence(LogTrouble trouble) {

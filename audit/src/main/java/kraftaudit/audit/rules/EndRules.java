@@ -22,6 +22,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
@@ -104,8 +105,8 @@ final class EndRules {
                 || absence.cause() == CauseKind.KILLED && (absence.calls().isPresent() || isOutlived(analysis, absence))));
             if (!reported && last.isPresent()) {
                 reportAway(node, last.get(), verdict);
-            } else if (!node.liveness().mayBeDown() && node.absences().stream().noneMatch(Absence::lasts)) {
-                node.unanswered().ifPresent(silence -> reportUnanswered(node, silence, verdict));
+            } else if (!node.liveness().mayBeDown()) {
+                node.unanswered().ifPresent(silence -> reportUnanswered(analysis, node, silence, verdict));
             }
         }
     }
@@ -167,13 +168,20 @@ final class EndRules {
             + "--stopped=" + node.id() + " to learn whether a start is safe.");
     }
 
-    private static void reportUnanswered(NodeHistory node, Unanswered silence, Verdict verdict) {
+    /** The failed calls decide what a copy that ends early leaves open. Other rules report every other absence. */
+    private static void reportUnanswered(Analysis analysis, NodeHistory node, Unanswered silence, Verdict verdict) {
+        List<Incident> early = analysis.unplanned().stream().filter(incident -> incident.episodes().stream()
+            .allMatch(episode -> episode.type() == Episode.Type.VOTER_ENDS_EARLY && episode.node() == node.id())).toList();
+        List<Absence> open = early.stream().flatMap(incident -> incident.absences().stream()).toList();
+        if (node.absences().stream().anyMatch(absence -> absence.lasts() && !open.contains(absence))) {
+            return;
+        }
         List<Integer> ids = List.of(node.id());
-        String found = "node " + node.id() + " is down or cut off: its text log ends at " + LogWords.time(silence.since())
-            + " without a shutdown, and " + Names.nodes("node", silence.callers()) + " cannot reach it since";
+        String found = "node " + node.id() + " " + LogWords.unanswered(silence);
         String disk = AbsenceWords.disk(node).map(sentence -> " " + sentence).orElse("");
         Assessment assessment = Assessment.of(Urgency.DOWN, silence, IncidentWords.sentence(found) + disk).about(ids)
-            .blaming(node.blame()).at(silence.since().millis()).shownBy(List.of(silence.line().toString()))
+            .joining(List.copyOf(early)).blaming(node.blame()).at(silence.since().millis())
+                .shownBy(List.of(silence.line().toString()))
             .because("See " + silence.line() + ".")
             .needs(askWhetherRunning(node));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));

@@ -31,6 +31,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -116,11 +117,15 @@ final class HealthRules {
         verdict.examined(histories.terms().size());
         Map<CauseKind, List<Absence>> byCause = histories.lostLeads().stream()
             .collect(Collectors.groupingBy(Absence::cause, TreeMap::new, Collectors.toList()));
-        for (List<Absence> same : byCause.values()) {
-            Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(same.get(0).from()),
-                Optional.empty(), false);
-            verdict.broken(NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(same)),
-                List.of(RepeatedTrouble.ofLeaders(same)));
+        for (List<Absence> alike : byCause.values()) {
+            Map<Reachability, List<Absence>> byReach = alike.stream()
+                .collect(Collectors.groupingBy(histories::reach, TreeMap::new, Collectors.toList()));
+            byReach.forEach((reach, same) -> {
+                Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(same.get(0).from()),
+                    Optional.empty(), false);
+                verdict.broken(NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(same)),
+                    List.of(RepeatedTrouble.ofLeaders(same, reach)));
+            });
         }
     }
 

@@ -74,8 +74,8 @@ final class LoggedTrouble {
         for (LogTrouble trouble : all(input)) {
             if (trouble.kind() == Kind.TRUNCATED) {
                 truncations.parts(trouble).forEach(part -> reportTruncation(part, truncations, verdict));
-            } else if (trouble.kind() != Kind.VANISHED) {
-                // A process that vanished has no stated cause, and silence is no evidence.
+            } else if (trouble.cause().isPresent()) {
+                // What no line states is in the history of the node, which has the other sources too.
                 rule.report(trouble, verdict);
             }
         }

@@ -20,6 +20,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Reachability;
 
 /** Incidents that are over and had the same cause on the same nodes. They are one diagnosis, because it will happen again. */
 final class RepeatedTrouble {
@@ -62,31 +63,40 @@ final class RepeatedTrouble {
     }
 
     /** Leaders that lost the lead for one cause, and are in no incident. */
-    static Assessment ofLeaders(List<Absence> absences) {
-        Assessment assessment = assess(new Pattern(absences.get(0).cause(), List.of()), absences, absences.size(), absences)
+    static Assessment ofLeaders(List<Absence> absences, Reachability reach) {
+        Urgency urgency = switch (reach) {
+            case BROKEN -> Urgency.AT_RISK;
+            case NOT_SHOWN -> Urgency.UNCERTAIN;
+            case RESTORED -> Urgency.OVER;
+        };
+        CauseKind cause = absences.get(0).cause();
+        Assessment assessment = assess(urgency, new Pattern(cause, List.of()), absences, absences.size(), absences)
             .because(AbsenceWords.evidence(absences.get(0)).stream().toList());
-        if (absences.get(0).cause() != CauseKind.CUT_OFF) {
+        if (cause == CauseKind.CUT_OFF && absences.size() == 1) {
+            assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
+        }
+        if (reach == Reachability.RESTORED) {
             return assessment;
         }
-        Assessment open = assessment.because("Nobody calls a follower, so no file shows whether the others can reach it again.");
-        return absences.size() > 1 ? open
-            : open.needs(Action.of(Action.Type.FOLLOW_UP, open.nodes(), AbsenceWords.advice(CauseKind.CUT_OFF)));
+        return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
+            + Names.nodes("node", assessment.nodes()) + " again.")
+            .because("The calls in the other direction get through, and that is enough to follow the metadata log.");
     }
 
     private static Assessment assess(Pattern pattern, List<Incident> incidents) {
         List<Absence> absences = incidents.stream().flatMap(incident -> incident.absences().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
         boolean together = absences.stream().map(Absence::node).distinct().count() > 1 && !pattern.nodes().isEmpty();
-        return assess(pattern, absences, together ? incidents.size() : absences.size(),
+        return assess(Urgency.OVER, pattern, absences, together ? incidents.size() : absences.size(),
             new Assessment.Joined(List.copyOf(incidents)));
     }
 
-    private static Assessment assess(Pattern pattern, List<Absence> absences, int times, Object rootCause) {
+    private static Assessment assess(Urgency urgency, Pattern pattern, List<Absence> absences, int times, Object rootCause) {
         String who = pattern.nodes().isEmpty() ? "the active controller" : Names.nodes("node", pattern.nodes());
         String summary = absences.size() == 1 && pattern.nodes().isEmpty() ? once(pattern, absences.get(0))
             : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(pattern, absences) + ".";
         Blame blame = Blame.of(absences);
-        Assessment assessment = Assessment.of(Urgency.OVER, rootCause, English.sentences(List.of(summary)))
+        Assessment assessment = Assessment.of(urgency, rootCause, English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
             .needs(times == 1 ? List.of()
                 : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));

@@ -90,6 +90,11 @@ public final class Absences {
         return found;
     }
 
+    /** @param lostLead one of {@link #lostLeads} */
+    public Reachability reach(Absence lostLead) {
+        return stalls.reach(lostLead);
+    }
+
     /** A text log whose time zone is unknown explains nothing. */
     private Stream<NodeLog> told(Notice notice) {
         return logs.ofNode(notice.node()).stream().filter(log -> log.last().utc().isPresent() && notice.time() > 0);

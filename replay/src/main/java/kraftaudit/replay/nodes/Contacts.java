@@ -2,6 +2,7 @@ package kraftaudit.replay.nodes;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.FailedCalls.Purpose;
@@ -13,7 +14,7 @@ import kraftaudit.replay.cluster.TextLogs;
  */
 final class Contacts {
     /** A node that cannot reach a controller logs that at least this often. */
-    private static final long REPEATED_WITHIN_MS = 4_500;
+    static final long REPEATED_WITHIN_MS = 4_500;
     /** A node that wakes up finds its open calls timed out, so the last moment proves nothing. */
     private static final long WAKING_MS = 500;
     /** A call that times out this long after a moment was sent after it: the quorum's requests wait for 2 s. */
@@ -21,6 +22,7 @@ final class Contacts {
     private static final long SOON_MS = 10_000;
 
     private final List<Call> all;
+    private final long end;
 
     private record Call(int caller, FailedCalls failed) {
         boolean isToController() {
@@ -36,6 +38,12 @@ final class Contacts {
     Contacts(TextLogs logs) {
         all = logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent())
             .flatMap(log -> log.failedCalls().stream().map(failed -> new Call(log.nodeId().getAsInt(), failed))).toList();
+        end = logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).max().orElse(0);
+    }
+
+    /** The time of the last line in any log. */
+    long end() {
+        return end;
     }
 
     private Stream<Call> toControllersBy(int node) {
@@ -112,6 +120,23 @@ final class Contacts {
             .filter(failed -> failed.purpose() == Purpose.QUORUM && failed.timedOut())
             .filter(failed -> failed.last().millis() > time + SENT_AFTER_MS && failed.first().millis() < time + SOON_MS)
             .findFirst();
+    }
+
+    /** Whether a node's own calls to other voters began to fail during an election, or soon after it. */
+    boolean missedVoters(int node, long from, long elected) {
+        return toControllersBy(node).map(Call::failed)
+            .anyMatch(failed -> failed.purpose() == Purpose.QUORUM && failed.peer() != node && beganIn(failed, from, elected));
+    }
+
+    /** The end of the timeouts of other nodes' calls to a controller that began during an election, or soon after it. */
+    OptionalLong lastTimeoutTo(int node, long from, long elected) {
+        return all.stream().filter(call -> call.caller() != node && call.isToController()).map(Call::failed)
+            .filter(failed -> failed.peer() == node && failed.timedOut() && beganIn(failed, from, elected))
+            .mapToLong(failed -> failed.last().millis()).max();
+    }
+
+    private static boolean beganIn(FailedCalls failed, long from, long elected) {
+        return failed.last().millis() > from && failed.first().millis() < elected + SOON_MS;
     }
 
     /** Connections to a node that began to fail right after its last sign of life. */

@@ -32,7 +32,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         Liveness liveness = states.liveness(id);
         Optional<NodeSigns> signs = states.signs(id);
         Optional<Unanswered> unanswered = Unanswered.of(id, logs)
-            .filter(silence -> signs.filter(copy -> wasAliveAfter(copy, silence.since().millis())).isEmpty());
+            .filter(silence -> signs.filter(copy -> wasAliveAfter(copy, silence.missed())).isEmpty());
         boolean down = liveness.mayBeDown() || unanswered.isPresent();
         CauseKind disk = signs.filter(any -> down).map(copy -> disk(copy, liveness, logs)).orElse(CauseKind.NOT_SHOWN);
         Optional<Absence> last = own.stream().filter(absence -> absence.lasts() && absence.cause().isShown()).findFirst()

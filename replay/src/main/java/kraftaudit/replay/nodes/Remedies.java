@@ -69,7 +69,7 @@ public final class Remedies {
             case BROKER_UNFENCED -> wasUnfenced(node, error);
             // A call that was under way to the old leader still times out.
             case NEW_LEADER -> hasNewLeader(node, node.last().millis() > last + TIMEOUT_MS ? last - TIMEOUT_MS : last);
-            case ISR_CHANGED -> after(node, "ISR_UPDATED", last).findAny().isPresent();
+            case ISR_CHANGED -> hasIsrChanged(node, last);
             case CREDENTIAL_STORED -> hasNewCredential(node, last);
             case ADDRESS_CORRECTED -> false;
         };
@@ -94,6 +94,14 @@ public final class Remedies {
             .anyMatch(event -> broker.isEmpty() || event.field(Field.NODE).equals(broker));
     }
 
+    /** The last refusals can follow the change, and the partition can have another leader by then. */
+    private boolean hasIsrChanged(NodeLog node, long lastRefusal) {
+        boolean stoppedWithChange = onClockOf(node).flatMap(log -> after(log, "ISR_UPDATED", lastRefusal - APPLIED_WITHIN_MS))
+            .anyMatch(change -> change.last().millis() < lastRefusal + APPLIED_WITHIN_MS);
+        boolean couldFailAgain = node.last().millis() > lastRefusal + TIMEOUT_MS;
+        return after(node, "ISR_UPDATED", lastRefusal).findAny().isPresent() || stoppedWithChange && couldFailAgain;
+    }
+
     private boolean hasNewLeader(NodeLog node, long since) {
         return NEW_LEADER.stream().anyMatch(id -> after(node, id, since).findAny().isPresent());
     }
@@ -106,8 +114,12 @@ public final class Remedies {
         return (recorded || logged) && node.last().millis() > lastFailure + APPLIED_WITHIN_MS;
     }
 
-    /** The logs of a node's cluster whose times can be compared with its own. */
     private Stream<NodeLog> onClockOf(NodeLog node) {
+        return onClockOf(node, logs);
+    }
+
+    /** The logs of a node's cluster whose times can be compared with its own. */
+    static Stream<NodeLog> onClockOf(NodeLog node, TextLogs logs) {
         return logs.nodes().stream().filter(log -> log == node || hasZone(node) && hasZone(log))
             .filter(log -> log.clusterId().isEmpty() || node.clusterId().isEmpty() || log.clusterId().equals(node.clusterId()));
     }

@@ -51,6 +51,10 @@ final class Stalls {
         return lateResignation(open, log).or(() -> timeouts.map(calls -> open.shownAs(CauseKind.CUT_OFF, calls))).orElse(open);
     }
 
+    Reachability reach(Absence lostLead) {
+        return Reachability.of(lostLead, terms, logs, contacts);
+    }
+
     /**
      * The node is still away when the metadata log ends.
      *

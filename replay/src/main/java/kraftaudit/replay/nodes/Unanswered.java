@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
@@ -16,12 +17,16 @@ import kraftaudit.replay.cluster.TextLogs;
  * A node whose text log stops without an ending, and which other nodes fail to reach from then until their own logs end.
  *
  * @param since   the time of its last line
+ * @param missed  when their calls began to fail, but not before its last line
  * @param callers the nodes that try to reach it
  * @param line    where one of them says so
  */
-public record Unanswered(LogTime since, List<Integer> callers, LogLine line) {
+public record Unanswered(LogTime since, long missed, List<Integer> callers, LogLine line) {
     /** Nodes retry each other every few seconds. */
     static final long RETRY_MS = 5_000;
+
+    private record Failures(LogTime first, LogTime last, LogLine line) {
+    }
 
     public Unanswered {
         callers = List.copyOf(callers);
@@ -35,16 +40,31 @@ public record Unanswered(LogTime since, List<Integer> callers, LogLine line) {
             return Optional.empty();
         }
         LogTime since = own.get().last();
-        SortedMap<Integer, LogEvent> calls = new TreeMap<>();
+        long end = logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).max().orElseThrow();
+        SortedMap<Integer, Failures> calls = new TreeMap<>();
         for (NodeLog other : logs.nodes()) {
             if (other.nodeId().isPresent() && other.last().utc().isPresent()) {
-                other.events().stream().filter(event -> isCallTo(node, event))
-                    .filter(event -> event.last().millis() - since.millis() > RETRY_MS)
-                    .filter(event -> other.last().millis() - event.last().millis() <= RETRY_MS).findFirst()
-                    .ifPresent(event -> calls.put(other.nodeId().getAsInt(), event));
+                Stream.concat(refusals(node, other), timeouts(node, other, end))
+                    .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
+                    .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
             }
         }
-        return calls.values().stream().findFirst().map(call -> new Unanswered(since, List.copyOf(calls.keySet()), call.line()));
+        return calls.values().stream().findFirst().map(first -> new Unanswered(since,
+            Math.max(since.millis(), first.first().millis()), List.copyOf(calls.keySet()), first.line()));
+    }
+
+    private static Stream<Failures> refusals(int node, NodeLog caller) {
+        return caller.events().stream().filter(event -> isCallTo(node, event))
+            .filter(event -> caller.last().millis() - event.last().millis() <= RETRY_MS)
+            .map(event -> new Failures(event.first(), event.last(), event.line()));
+    }
+
+    /** Calls that were under way time out once, and an idle caller logs nothing after that. These go on until all logs end. */
+    private static Stream<Failures> timeouts(int node, NodeLog caller, long end) {
+        return caller.failedCalls().stream().filter(failed -> failed.peer() == node && failed.timedOut())
+            .filter(failed -> failed.last().millis() - failed.first().millis() > RETRY_MS)
+            .filter(failed -> end - failed.last().millis() <= Contacts.REPEATED_WITHIN_MS)
+            .map(failed -> new Failures(failed.first(), failed.last(), failed.line()));
     }
 
     private static boolean isCallTo(int node, LogEvent event) {

@@ -28,6 +28,7 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Comeback;
+import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.WrongAddress;
@@ -40,9 +41,10 @@ import kraftaudit.replay.nodes.WrongAddress;
  * @param events  if it is about what a running process reported; of one kind, unless they are not recognised
  * @param blame   its cause, as far as the text logs show it
  * @param ended   what has ended an error that kept a process from working
+ * @param missing if it is about a node that does not serve at the end, although no line reports an error
  */
 public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame,
-                         Optional<Remedy> ended) {
+                         Optional<Remedy> ended, Optional<Missing> missing) {
     /** Trouble is still going on if it was repeated this shortly before the log ends. */
     private static final long RECENT = 60_000;
     /** A node that has waited for the quorum this long is stuck. */
@@ -73,7 +75,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Trouble whose own lines show its cause, if anything does. */
     public LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events) {
         this(kind, node, endings, events, at(node, cause(endings, events).map(CauseKind::of)
-            .orElseGet(() -> CauseKind.of(endings.get(0)))), Optional.empty());
+            .orElseGet(() -> CauseKind.of(endings.get(0)))), Optional.empty(), Optional.empty());
     }
 
     private static Blame at(NodeLog node, CauseKind cause) {
@@ -81,11 +83,11 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     }
 
     private LogTrouble blaming(Blame other) {
-        return new LogTrouble(kind, node, endings, events, other, ended);
+        return new LogTrouble(kind, node, endings, events, other, ended, missing);
     }
 
     private LogTrouble endedBy(Optional<Remedy> remedy) {
-        return new LogTrouble(kind, node, endings, events, blame, remedy);
+        return new LogTrouble(kind, node, endings, events, blame, remedy, missing);
     }
 
     /** The kinds of trouble, the most urgent first. */
@@ -96,11 +98,11 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         BLOCKED(Severity.IRREGULAR),
         /** Replicas were truncated below their high watermarks. */
         TRUNCATED(Severity.VIOLATION),
-        /** The process works, but is still repeating an error when the log ends. */
+        /** The process works, but is still repeating an error when the log ends; or the node is {@link Missing}. */
         ONGOING(Severity.NOTE),
         /** Processes ended with a fatal error, and a later one has started. */
         FAILED_EARLIER(Severity.NOTE),
-        /** A serious error that did not end the process. */
+        /** A serious error that did not end the process, or a start on an older copy of the disk. */
         SURVIVED(Severity.NOTE),
         /** Recent errors of the running process that the catalogue does not know. */
         UNRECOGNIZED(Severity.NOTE),
@@ -127,9 +129,33 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The same, with what other sources show to be over. */
     public static List<LogTrouble> of(TextLogs logs, Remedies remedies) {
-        return logs.nodes().stream().flatMap(node -> of(node, remedies).stream())
+        List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream()).toList();
+        return Stream.concat(logged.stream(), missing(logs, logged))
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())).toList();
+    }
+
+    /** Without the nodes whose own logs say why they do not work. */
+    private static Stream<LogTrouble> missing(TextLogs logs, List<LogTrouble> logged) {
+        List<LogTrouble> fatal = logged.stream().filter(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED)
+            .toList();
+        return logs.nodes().stream().filter(node -> fatal.stream().noneMatch(trouble -> trouble.node == node))
+            .flatMap(node -> Missing.of(node, logs).stream().map(missing -> new LogTrouble(Kind.ONGOING, node, List.of(),
+                List.of(), at(node, CauseKind.NOT_SHOWN), Optional.empty(), Optional.of(missing))));
+    }
+
+    /** The starts that found another disk than a complete shutdown had left. */
+    private static List<LogTrouble> restoredDisks(NodeLog node) {
+        return node.processes().stream().flatMap(process -> process.ending().stream())
+            .filter(ending -> ending.kind() == Ending.Kind.STOPPED)
+            .flatMap(ending -> Comeback.after(ending, node).stream().map(found -> new LogTrouble(Kind.SURVIVED, node,
+                List.of(ending), List.of(found.shownBy()), at(node, found.disk()), Optional.empty(), Optional.empty())))
+            .toList();
+    }
+
+    /** Whether a node came back with an older copy of its disk. */
+    public boolean isRestoredDisk() {
+        return blame.kind() == CauseKind.DISK_RESTORED;
     }
 
     /** Processes that vanish together have one cause. The next start can show that it was a power loss. */
@@ -171,6 +197,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     private static List<LogTrouble> of(NodeLog node, Remedies remedies) {
         List<LogTrouble> found = new ArrayList<>(failures(node));
         found.addAll(misdirectedStarts(node));
+        found.addAll(restoredDisks(node));
         List<LogEvent> blockers = node.current().filter(process -> process.ending().isEmpty())
             .map(process -> blockers(node, process, remedies)).orElse(List.of());
         byKind(withoutSymptoms(blockers)).forEach(same -> found.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
@@ -220,9 +247,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return last.isKnown() && (beforeCluster || own.stream().anyMatch(epoch -> epoch.lastTimestamp() > end));
     }
 
-    /** The line that says most about it; empty for processes that vanished. */
+    /** The line that says most about it; empty if no line states it, as for processes that vanished. */
     public Optional<LogEvent> cause() {
-        return cause(endings, events);
+        return missing.isPresent() || isRestoredDisk() ? Optional.empty() : cause(endings, events);
     }
 
     private static Optional<LogEvent> cause(List<Ending> endings, List<LogEvent> events) {
@@ -314,7 +341,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .flatMap(process -> WrongAddress.calledBy(process, node).stream()).toList();
         return calls.isEmpty() ? List.of()
             : List.of(new LogTrouble(Kind.SURVIVED, node, List.of(), calls, at(node, CauseKind.SETTING),
-                Optional.of(Remedy.ADDRESS_CORRECTED)));
+                Optional.of(Remedy.ADDRESS_CORRECTED), Optional.empty()));
     }
 
     private static boolean ranForLong(KafkaProcess process) {

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
@@ -21,6 +22,8 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Missing;
+import kraftaudit.replay.nodes.Unanswered;
 
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {
@@ -169,6 +172,14 @@ public final class LogWords {
     public static String trouble(LogTrouble trouble) {
         String node = node(trouble.node());
         List<LogEvent> events = trouble.events();
+        if (trouble.missing().isPresent()) {
+            return node + " " + missing(trouble.missing().get());
+        }
+        if (trouble.isRestoredDisk()) {
+            return node + " came back with an older copy of the disk: it had shut down completely"
+                + at(trouble.endings().get(0).at()) + ", but its next start found no sign of that (" + events.get(0).line()
+                + "). A copy of the log directory without its hidden files looks the same";
+        }
         return switch (trouble.kind()) {
             case DOWN -> node + " " + failures(trouble);
             case FAILED_EARLIER -> node + " " + failures(trouble) + (isRestarted(trouble) ? ". It has started since" : "");
@@ -191,6 +202,21 @@ public final class LogWords {
                 + (trouble.endings().size() > 1 ? " and " + times(trouble.endings().size() - 1) + " before" : "")
                 + ". A kill or a power loss leaves no line";
         };
+    }
+
+    private static String missing(Missing missing) {
+        if (missing.unanswered().isPresent()) {
+            return unanswered(missing.unanswered().get());
+        }
+        return "was shut down" + at(missing.since()) + missing.starting()
+            .map(process -> ", and its log ends during the start at " + time(process.first(), missing.since()))
+            .orElse(", and its log shows no successful start since") + ". Other nodes went on running";
+    }
+
+    /** What follows the name of the node. */
+    public static String unanswered(Unanswered silence) {
+        return "is down or cut off: its text log ends at " + time(silence.since()) + " without a shutdown, and "
+            + Names.nodes("node", silence.callers()) + " cannot reach it since";
     }
 
     private static String truncated(List<LogEvent> events) {

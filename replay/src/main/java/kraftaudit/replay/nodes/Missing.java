@@ -1,0 +1,54 @@
+package kraftaudit.replay.nodes;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
+
+/**
+ * A node that does not serve at the end while others go on, as far as the text logs alone show it. They do not show what keeps it
+ * down.
+ *
+ * @param since      when it was shut down, or the time of its last line
+ * @param starting   its last process, if that has neither finished starting nor ended
+ * @param unanswered empty if it was shut down
+ */
+public record Missing(LogTime since, Optional<KafkaProcess> starting, Optional<Unanswered> unanswered) {
+    /** @param log one of {@code all} */
+    public static Optional<Missing> of(NodeLog log, TextLogs all) {
+        if (log.nodeId().isEmpty() || log.last().utc().isEmpty()) {
+            return Optional.empty();
+        }
+        int node = log.nodeId().getAsInt();
+        TextLogs cluster = new TextLogs(Remedies.onClockOf(log, all).toList(), List.of());
+        if (cluster.ofNode(node).stream().anyMatch(other -> other.last().compareTo(log.last()) > 0)) {
+            return Optional.empty();
+        }
+        if (log.current().filter(Missing::serves).isPresent()) {
+            return Unanswered.of(node, cluster)
+                .map(silence -> new Missing(silence.since(), Optional.empty(), Optional.of(silence)));
+        }
+        Optional<KafkaProcess> starting = log.current().filter(process -> process.ending().isEmpty());
+        return log.processes().stream().filter(Missing::hasServed).reduce((earlier, later) -> later).flatMap(KafkaProcess::ending)
+            .filter(ending -> CauseKind.of(ending) == CauseKind.STOPPED && isOutlived(ending, cluster))
+            .map(ending -> new Missing(ending.at(), starting, Optional.empty()));
+    }
+
+    /** Whether a process has finished starting, and its log shows no end. */
+    public static boolean serves(KafkaProcess process) {
+        return hasServed(process) && process.ending().isEmpty();
+    }
+
+    private static boolean hasServed(KafkaProcess process) {
+        return process.ready().isPresent() || !process.startSeen();
+    }
+
+    /** Nodes that are stopped to be copied end together. */
+    private static boolean isOutlived(Ending ending, TextLogs cluster) {
+        return cluster.nodes().stream().filter(log -> log.nodeId().isPresent()).flatMap(log -> log.current().stream())
+            .anyMatch(process -> serves(process) && process.last().millis() - ending.at().millis() > Unanswered.RETRY_MS);
+    }
+}
