@@ -46,8 +46,9 @@ public final class AbsenceWords {
                 + "that was formatted again looks the same.");
             case DISK_RESTORED -> reported.map(line -> "It had shut down completely, but its next start found no sign of that ("
                 + line + "). A copy of the log directory without its hidden files looks the same.");
-            case POWER_LOSS -> reported.map(line -> "Its text log shows no shutdown, and its next start found several damaged "
-                + "segments (" + line + ").");
+            case POWER_LOSS -> absence.reported().map(event -> "Its text log shows no shutdown, and its next start found "
+                + (event.is("CORRUPT_SEGMENT") ? "several damaged segments" : "less of a partition than it had written") + " ("
+                + event.line() + ").");
             case KILLED -> Optional.of(absence.ending().map(ending -> "Its text log shows no shutdown and no error after "
                 + ending.line())
                 .orElse("Its text log ends without a shutdown or an error, and " + calls

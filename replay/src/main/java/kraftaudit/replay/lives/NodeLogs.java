@@ -42,6 +42,10 @@ public final class NodeLogs {
             }
             return run.cluster == null ? new Owner(run.node, "", Owners.folder(run)) : new Owner(run.node, run.cluster, "");
         }
+
+        OptionalInt id() {
+            return node == Context.NO_NODE ? OptionalInt.empty() : OptionalInt.of(node);
+        }
     }
 
     /**
@@ -56,12 +60,16 @@ public final class NodeLogs {
         runs.forEach(run -> byOwner.computeIfAbsent(Owner.of(run), owner -> new ArrayList<>()).add(run));
         List<NodeLog> nodes = new ArrayList<>();
         Comparator<Mark> order = order(files);
+        ShortLogs shortLogs = new ShortLogs();
         byOwner.forEach((owner, own) -> {
-            NodeLog node = node(owner, own, zones, registrations, order);
+            NodeClock clock = NodeClock.of(own, zones.of(owner.id()), registrations);
+            own.forEach(run -> shortLogs.add(owner.node(), run, stamp -> clock.time(run, stamp)));
+            NodeLog node = node(owner, own, clock, order);
             if (node.nodeId().isPresent() || !node.events().isEmpty() || !node.processes().isEmpty()) {
                 nodes.add(node);
             }
         });
+        nodes.replaceAll(shortLogs::addTo);
         return new TextLogs(nodes, files.stream().map(file -> file.read).toList());
     }
 
@@ -74,10 +82,8 @@ public final class NodeLogs {
             .thenComparingLong(mark -> turned.contains(mark.line().file()) ? -mark.line().number() : mark.line().number());
     }
 
-    private static NodeLog node(Owner owner, List<Run> runs, LogZones zones, Map<String, Long> registrations,
-        Comparator<Mark> order) {
-        OptionalInt nodeId = owner.node() == Context.NO_NODE ? OptionalInt.empty() : OptionalInt.of(owner.node());
-        NodeClock clock = NodeClock.of(runs, zones.of(nodeId), registrations);
+    private static NodeLog node(Owner owner, List<Run> runs, NodeClock clock, Comparator<Mark> order) {
+        OptionalInt nodeId = owner.id();
         List<Mark> marks = new ArrayList<>();
         Map<Burst.Key, List<LogEvent>> byKey = new LinkedHashMap<>();
         for (Run run : runs) {

@@ -23,6 +23,7 @@ final class Run {
     final Stamp first;
     final List<Burst> bursts = new ArrayList<>();
     final CallSpells spells = new CallSpells();
+    final LogEnds ends = new LogEnds();
     /** The latest burst of each key. */
     Map<Burst.Key, Burst> open = new HashMap<>();
     /** Times whose offset from UTC the lines themselves show: the first, and those on both sides of a change. */

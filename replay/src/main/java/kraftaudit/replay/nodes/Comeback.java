@@ -23,7 +23,7 @@ public record Comeback(CauseKind disk, LogEvent shownBy) {
         for (int i = 1; i < all.size(); i++) {
             // Between two files, the lines of a whole process can be missing.
             if (all.get(i - 1).ending().equals(Optional.of(ending)) && all.get(i).line().file().equals(ending.line().file())) {
-                return of(ending, during(all.get(i - 1), log), during(all.get(i), log));
+                return of(ending, during(all.get(i - 1), log), loggedBy(all.get(i), log));
             }
         }
         return Optional.empty();
@@ -31,12 +31,23 @@ public record Comeback(CauseKind disk, LogEvent shownBy) {
 
     private static Optional<Comeback> of(Ending ending, List<LogEvent> before, List<LogEvent> after) {
         if (ending.kind() == Ending.Kind.VANISHED) {
-            return after.stream().filter(event -> event.is("CORRUPT_SEGMENT") && event.count() > LINES_OF_ONE_TORN_WRITE)
-                .findFirst().map(event -> new Comeback(CauseKind.POWER_LOSS, event));
+            return after.stream().filter(Comeback::showsLostWrites).findFirst()
+                .map(event -> new Comeback(CauseKind.POWER_LOSS, event));
         }
         boolean closedDisks = ending.kind() == Ending.Kind.STOPPED && before.stream().noneMatch(Comeback::mayLeaveDiskOpen);
         return after.stream().filter(event -> closedDisks && event.is("UNCLEAN_START")).findFirst()
             .map(event -> new Comeback(CauseKind.DISK_RESTORED, event));
+    }
+
+    private static boolean showsLostWrites(LogEvent event) {
+        return event.is("RECOVERED_SHORT") || event.is("CORRUPT_SEGMENT") && event.count() > LINES_OF_ONE_TORN_WRITE;
+    }
+
+    /** An event can fold the lines of an earlier and a later process, and then this one may not have written any. */
+    private static List<LogEvent> loggedBy(KafkaProcess process, NodeLog log) {
+        return during(process, log).stream()
+            .filter(event -> event.first().compareTo(process.first()) >= 0 || event.last().compareTo(process.last()) <= 0)
+                .toList();
     }
 
     /** Kafka marks a log directory as clean only if it could close all logs in it. */

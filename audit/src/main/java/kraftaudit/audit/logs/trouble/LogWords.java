@@ -22,6 +22,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Unanswered;
 
@@ -200,7 +201,8 @@ public final class LogWords {
                 + event(LogTrouble.longest(events)) + repeats(events) + outcome(trouble);
             case VANISHED -> node + " ended without logging why, after " + time(last(trouble.endings()).at())
                 + (trouble.endings().size() > 1 ? " and " + times(trouble.endings().size() - 1) + " before" : "")
-                + ". A kill or a power loss leaves no line";
+                + (trouble.blame().kind() == CauseKind.POWER_LOSS ? ". Its next start found writes missing, as after a power loss"
+                    : ". A kill or a power loss leaves no line");
         };
     }
 

@@ -1,0 +1,87 @@
+package kraftaudit.replay.lives;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import kraftaudit.reader.text.Stamp;
+import kraftaudit.replay.catalogue.Catalogue;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLevel;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.lives.LogEnds.Partition;
+
+/**
+ * Finds the starts at which a partition ended below the high watermark with which another broker had taken over its lead. A
+ * leader
+ * has written everything below that offset, and a kill takes nothing from the page cache.
+ */
+final class ShortLogs {
+    private final Map<Integer, List<Loaded>> loads = new HashMap<>();
+    private final Map<Lead, List<Succession>> successions = new HashMap<>();
+
+    private record Lead(int node, Partition partition) {
+    }
+
+    private record Loaded(Partition partition, long end, LogTime time, LogLine line) {
+    }
+
+    private record Succession(long highWatermark, LogTime time) {
+    }
+
+    void add(int node, Run run, Function<Stamp, LogTime> clock) {
+        for (LogEnds.Load load : run.ends.loads) {
+            loads.computeIfAbsent(node, any -> new ArrayList<>())
+                .add(new Loaded(load.partition(), load.end(), clock.apply(load.stamp()),
+                    new LogLine(run.line.file(), load.line())));
+        }
+        for (LogEnds.Takeover takeover : run.ends.takeovers) {
+            if (takeover.previousLeader() != node) {
+                successions.computeIfAbsent(new Lead(takeover.previousLeader(), takeover.partition()), any -> new ArrayList<>())
+                    .add(new Succession(takeover.highWatermark(), clock.apply(takeover.stamp())));
+            }
+        }
+    }
+
+    /** The log with one more event for each such start. All runs must have been added. */
+    NodeLog addTo(NodeLog log) {
+        int node = log.nodeId().orElse(Context.NO_NODE);
+        List<Loaded> own = loads.getOrDefault(node, List.of()).stream().filter(load -> log.files().contains(load.line().file()))
+            .toList();
+        List<LogEvent> events = new ArrayList<>(log.events());
+        for (int i = 1; i < log.processes().size(); i++) {
+            LogTime gone = log.processes().get(i - 1).last();
+            KafkaProcess next = log.processes().get(i);
+            own.stream().filter(load -> isBetween(next.first(), load.time(), next.last()))
+                .flatMap(load -> shortfall(node, load, gone).stream()).findFirst().ifPresent(events::add);
+        }
+        events.sort(Comparator.comparing(LogEvent::first));
+        return new NodeLog(log.nodeId(), log.clusterId(), log.files(), log.zoneSource(), log.offsets(), log.processes(), events,
+            log.failedCalls());
+    }
+
+    private Optional<LogEvent> shortfall(int node, Loaded load, LogTime gone) {
+        return successions.getOrDefault(new Lead(node, load.partition()), List.of()).stream()
+            .filter(next -> next.highWatermark() > load.end() && isBetween(gone, next.time(), load.time())).findFirst()
+            .map(next -> event(load, next.highWatermark()));
+    }
+
+    /** Times of two nodes can only be compared if their zones are known. */
+    private static boolean isBetween(LogTime from, LogTime time, LogTime until) {
+        return from.utc().isPresent() && time.utc().isPresent() && from.millis() <= time.millis()
+            && time.millis() <= until.millis();
+    }
+
+    private static LogEvent event(Loaded load, long highWatermark) {
+        Catalogue.Match match = Catalogue.builtIn().message("Recovered " + load.partition().name() + " up to offset " + load.end()
+            + " below high watermark " + highWatermark, 0, true);
+        return new LogEvent(load.time(), load.time(), 1, LogLevel.INFO, "", Optional.of(match.known()), Optional.empty(),
+            match.fields(), Optional.empty(), load.line(), false);
+    }
+}
