@@ -1,5 +1,6 @@
 package kraftaudit.audit.history;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -55,6 +57,18 @@ public final class Histories {
 
     public NodeHistory node(int id) {
         return NodeHistory.of(id, noticed, absences, analysis.replicas().states(), analysis.textLogs());
+    }
+
+    /** The incidents for which a node is still away at the end. */
+    public List<Incident> lastingIncidents(int id) {
+        return analysis.unplanned().stream()
+            .filter(incident -> incident.absences().stream().anyMatch(absence -> absence.node() == id && absence.lasts()))
+                .toList();
+    }
+
+    /** Whether some of these starts failed while the metadata log shows their node away, be it for planned work. */
+    public boolean failedWhileAway(List<Ending> starts) {
+        return noticed.stream().anyMatch(absence -> !Collections.disjoint(absence.failedStarts(), starts));
     }
 
     /** Whether {@code collect} saw the process of some node. Without that, all may have died when the metadata log ends. */

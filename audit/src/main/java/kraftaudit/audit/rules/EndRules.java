@@ -116,7 +116,8 @@ final class EndRules {
         Nodes nodes = Nodes.of(analysis);
         Optional<Absence> shutdown = node.last().filter(absence -> absence.cause() == CauseKind.STOPPED)
             .filter(absence -> absence.failedStarts().isEmpty() && isOutlived(analysis, absence));
-        if (shutdown.isEmpty() || nodes.quorum().hasNoLeader() || isInIncident(analysis, node)) {
+        boolean inIncident = !Histories.of(analysis).lastingIncidents(node.id()).isEmpty();
+        if (shutdown.isEmpty() || nodes.quorum().hasNoLeader() || inIncident) {
             return false;
         }
         if (Histories.of(analysis).isAnySeenRunning() && node.isLeftStopped() && node.liveness().isKnownDown()) {
@@ -125,11 +126,6 @@ final class EndRules {
         boolean cannotStart = NextStart.of(analysis).problems().stream()
             .anyMatch(problem -> problem.node() == node.id() && problem.effect() == Problem.Effect.REFUSES);
         return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
-    }
-
-    private static boolean isInIncident(Analysis analysis, NodeHistory node) {
-        return analysis.unplanned().stream().flatMap(incident -> incident.absences().stream())
-            .anyMatch(absence -> absence.node() == node.id() && absence.lasts());
     }
 
     private static void reportLeftDown(NodeHistory node, Verdict verdict) {

@@ -113,7 +113,7 @@ final class LoggedTrouble {
         Optional<Urgency> urgency = urgency(trouble, outdated);
         List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)
-            && !sameEvent.happenedWhileAway(trouble)) {
+            && !Histories.of(input.analysis()).failedWhileAway(trouble.endings())) {
             broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(stated(trouble, Urgency.UNCERTAIN,
                 sort(trouble, Urgency.UNCERTAIN))).because(LogWords.MAY_BE_FORGED)).stream().toList());
             return;

@@ -32,8 +32,6 @@ import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {
-    private static final Set<Episode.Type> ABSENCES = Set.of(Episode.Type.BROKER_DOWN, Episode.Type.DIRECTORY_FAILED,
-        Episode.Type.VOTER_DOWN, Episode.Type.VOTER_ENDS_EARLY);
     private static final Set<String> VAGUE = Set.of("REGISTRATION_TIMED_OUT", "START_TIMED_OUT", "NO_HIGH_WATERMARK",
         "NODE_UNREACHABLE");
     /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
@@ -68,19 +66,13 @@ final class SameEvent {
         if (urgency == Urgency.DOWN && node >= 0) {
             problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
             ofQuorum(node).ifPresent(roots::add);
-            roots.addAll(lasting(node, ABSENCES));
+            roots.addAll(Histories.of(analysis).lastingIncidents(node));
         } else if (trouble.kind() == LogTrouble.Kind.ONGOING && LogTrouble.isAboutPeers(trouble.events().get(0))) {
-            roots.addAll(lasting(node, Set.of(Episode.Type.OUT_OF_SYNC)));
+            roots.addAll(stillOutOfSync(node));
         } else {
             problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
         }
         return roots.stream().distinct().toList();
-    }
-
-    /** Whether its starts failed while the metadata log shows the node away, be it for planned work. */
-    boolean happenedWhileAway(LogTrouble trouble) {
-        return analysis.incidents().stream().flatMap(incident -> incident.absences().stream())
-            .anyMatch(absence -> !Collections.disjoint(absence.failedStarts(), trouble.endings()));
     }
 
     /** Whether a rule has found the cause in the node's files, and knows the repair better than the catalogue. */
@@ -176,8 +168,9 @@ final class SameEvent {
         return Optional.<Object>of(Liveness.LOST_TAIL).filter(any -> quorum.hasNoLeader() && quorum.down().contains(node));
     }
 
-    private List<Incident> lasting(int node, Set<Episode.Type> types) {
+    private List<Incident> stillOutOfSync(int node) {
         return analysis.unplanned().stream().filter(incident -> incident.episodes().stream()
-            .anyMatch(episode -> episode.node() == node && episode.lasts() && types.contains(episode.type()))).toList();
+            .anyMatch(episode -> episode.node() == node && episode.lasts() && episode.type() == Episode.Type.OUT_OF_SYNC))
+                .toList();
     }
 }

@@ -15,10 +15,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Captures;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.explore.Excerpt;
+import kraftaudit.audit.explore.Explorer;
+import kraftaudit.audit.explore.LogEntry;
+import kraftaudit.audit.explore.PartitionEntry;
+import kraftaudit.audit.explore.Scope;
+import kraftaudit.audit.explore.Span;
+import kraftaudit.audit.explore.Story;
+import kraftaudit.audit.files.ArchiveLimits;
+import kraftaudit.audit.files.Archives;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -26,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A fact has the same value in every command and in the case folder, for every capture and sample. */
+/** A fact has the same value in every command, in the case folder and in the window, for every capture and sample. */
 class OneValueTest {
     @TempDir
     private static Path work;
@@ -78,6 +98,9 @@ class OneValueTest {
         JsonNode partitions = ask("partitions", capture);
         JsonNode logs = ask("logs", capture);
         assertSameInCaseFolder(folder, diagnoses, incidents);
+        List<Excerpt> window = window(capture);
+        assertSameInWindow(window, diagnoses, incidents, logs);
+        assertSameLossesInWindow(window, partitions);
         assertSameLosses(diagnoses, incidents, partitions, logs);
         assertSameEndings(diagnoses, incidents, logs);
         for (JsonNode diagnosis : diagnoses) {
@@ -102,6 +125,52 @@ class OneValueTest {
     private static void assertSameColumn(Path csv, String column, List<JsonNode> entries, String field) {
         assertEquals(entries.stream().map(entry -> entry.get(field).asText("")).toList(),
             assertDoesNotThrow(() -> column(csv, column)), column);
+    }
+
+    /** What the window prints of each cluster, loaded as the window does it. */
+    private static List<Excerpt> window(String path) throws Exception {
+        try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
+            CaptureInput capture = Pipe.load(CaptureFinder.findWithTextLogs(archives.given(List.of(Path.of(path)))),
+                Pipe.Settings.defaults(), Pipe.Progress.NONE);
+            AuditReport report = Rules.check(capture);
+            Triage triage = Answers.of(report).triage();
+            return report.clusters().stream()
+                .map(cluster -> new Explorer(capture, report, cluster, triage).excerpt(Scope.ALL, Optional.empty())).toList();
+        }
+    }
+
+    private static void assertSameInWindow(List<Excerpt> window, List<JsonNode> diagnoses, List<JsonNode> incidents,
+        JsonNode logs) {
+        assertEquals(diagnoses.stream().map(diagnosis -> fields(diagnosis, "urgency", "causeKind", "summary"))
+            .collect(Collectors.toSet()),
+            window.stream().flatMap(view -> view.explorer().diagnoses().stream())
+                .map(shown -> values(shown.urgency(), shown.causeKind(), shown.summary())).collect(Collectors.toSet()));
+        assertEquals(incidents.stream().filter(incident -> !incident.get("planned").asBoolean())
+            .map(incident -> fields(incident, "kind", "fromOffset", "partitionsOffline", "summary")).collect(Collectors.toSet()),
+            window.stream().flatMap(view -> view.incidents().stream()).map(shown -> values(shown.type(), shown.from().offset(),
+                shown.offline().partitions(), IncidentWords.summary(shown))).collect(Collectors.toSet()));
+        Set<List<String>> events = all(logs, "nodes", "events").stream().map(event -> fields(event, "line", "count", "summary"))
+            .collect(Collectors.toSet());
+        window.stream().flatMap(view -> view.logs().stream()).map(LogEntry::row).forEach(
+            row -> assertTrue(events.contains(values(row.line().number(), row.count(), row.summary())), row::toString));
+    }
+
+    /** No partition in the window has lost fewer messages than {@code partitions} counts on one of its replicas. */
+    private static void assertSameLossesInWindow(List<Excerpt> window, JsonNode partitions) {
+        Map<String, Long> shown = window.stream().flatMap(view -> view.partitions(Story.NONE, Span.ALL).stream())
+            .collect(Collectors.toMap(PartitionEntry::name, PartitionEntry::messagesAtLeast, Math::max));
+        for (JsonNode replica : all(partitions, "clusters", "replicas")) {
+            assertTrue(replica.get("lostAtLeast").asLong() <= shown.getOrDefault(replica.get("partition").asText(), 0L),
+                replica::toString);
+        }
+    }
+
+    private static List<String> fields(JsonNode entry, String... names) {
+        return Stream.of(names).map(name -> entry.get(name).asText()).toList();
+    }
+
+    private static List<String> values(Object... values) {
+        return Stream.of(values).map(Object::toString).toList();
     }
 
     private static void assertSameLosses(List<JsonNode> diagnoses, List<JsonNode> incidents, JsonNode partitions, JsonNode logs) {

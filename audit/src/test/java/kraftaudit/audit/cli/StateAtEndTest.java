@@ -28,6 +28,7 @@ class StateAtEndTest {
         + "[2026-03-02 10:00:36,000] INFO Kafka startTimeMs: 1772445636000 (a.B)\n";
     private static final String FENCED = "[2026-03-02 10:01:00,000] INFO [QuorumController id=1] Fencing broker 11 because its "
         + "session has timed out. (a.B)\n";
+    private static final String STOPPED = "[2026-03-02 10:01:00,000] INFO App info kafka.server for # unregistered (a.B)\n";
 
     @TempDir
     private Path folder;
@@ -38,6 +39,11 @@ class StateAtEndTest {
             [2026-03-02 @:31,000] INFO [ControllerServer id=#] Starting controller (a.B)
             [2026-03-02 @:35,000] INFO [KafkaRaftServer nodeId=#] Kafka Server started (a.B)
             """.replace("@", minute);
+    }
+
+    private static String unclean(String minute) {
+        return "[2026-03-02 " + minute + ":35,000] INFO Recovering 7 logs from /data since no clean shutdown file was found "
+            + "(a.B)\n";
     }
 
     private static String registration(long epoch, int disk) {
@@ -118,9 +124,26 @@ class StateAtEndTest {
     }
 
     @Test
+    void aNodeThatIsNotBackWhileAnotherGoesOnIsTrouble() throws Exception {
+        log(1, "[2026-03-02 10:02:00,000] INFO [BrokerServer id=#] Something (a.B)\n");
+        log(2, STOPPED);
+        assertEquals(List.of("ONGOING [2] true"), loggedTrouble());
+        assertHas(Ran.run("logs", folder.toString()).flat(), "Node 2 was shut down at 2026-03-02 10:01:00Z");
+    }
+
+    @Test
+    void aStartThatFindsNoSignOfTheShutdownHasAnOlderDisk() throws Exception {
+        String stopped = STOPPED.replace("10:01", "10:03");
+        log(1, STOPPED + start("10:02") + unclean("10:02"));
+        assertHas(Ran.run("logs", folder.toString()).flat(), "Node 1 came back with an older copy of the disk");
+        log(1, start("10:02") + unclean("10:02") + stopped + start("10:04") + start("10:05") + unclean("10:05"));
+        assertEquals(List.of("VANISHED [1] false"), loggedTrouble());
+    }
+
+    @Test
     void textLogsWithoutTroubleStillShowWhichNodeIsNotBack() throws Exception {
         log(1, "");
-        log(2, "[2026-03-02 10:01:00,000] INFO App info kafka.server for # unregistered (a.B)\n");
+        log(2, STOPPED);
         assertHas(Ran.run("logs", folder.toString()).flat(), "No fatal error", "The log of node 2 ends with a shutdown");
     }
 }

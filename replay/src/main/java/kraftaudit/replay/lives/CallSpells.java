@@ -47,12 +47,22 @@ final class CallSpells {
                 int peer = Context.number(message.fields().getOrDefault(Field.NODE, ""), 0);
                 purpose(text).ifPresent(purpose -> add(new Call(peer, purpose, timedOut), stamp, line));
             }
-        } else if (text.startsWith(GREETING, from) && purpose(text).equals(Optional.of(Purpose.CONTROLLER))) {
+        } else if (text.startsWith(GREETING, from)) {
             Matcher waited = WAITED.matcher(text);
-            if (waited.find() && Long.parseLong(waited.group(2)) >= Long.parseLong(waited.group(3))) {
-                add(new Call(Integer.parseInt(waited.group(1)), Purpose.GREETING, true), stamp, line);
+            if (waited.find()) {
+                boolean timedOut = Long.parseLong(waited.group(2)) >= Long.parseLong(waited.group(3));
+                purpose(text).flatMap(purpose -> greeting(Integer.parseInt(waited.group(1)), purpose, timedOut))
+                    .ifPresent(call -> add(call, stamp, line));
             }
         }
+    }
+
+    /** A proxy in front of a voter that is down accepts the connection, and closes it before the first answer. */
+    private static Optional<Call> greeting(int peer, Purpose purpose, boolean timedOut) {
+        if (purpose == Purpose.QUORUM && !timedOut) {
+            return Optional.of(new Call(peer, purpose, false));
+        }
+        return Optional.of(new Call(peer, Purpose.GREETING, true)).filter(any -> purpose == Purpose.CONTROLLER && timedOut);
     }
 
     private static Optional<Purpose> purpose(String text) {

@@ -18,7 +18,7 @@ final class Contacts {
     /** A node that wakes up finds its open calls timed out, so the last moment proves nothing. */
     private static final long WAKING_MS = 500;
     /** A call that times out this long after a moment was sent after it: the quorum's requests wait for 2 s. */
-    private static final long SENT_AFTER_MS = 2_500;
+    static final long SENT_AFTER_MS = 2_500;
     private static final long SOON_MS = 10_000;
 
     private final List<Call> all;

@@ -1,24 +1,32 @@
 package kraftaudit.replay.nodes;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
 /**
- * A node that does not serve at the end while others go on, as far as the text logs alone show it. They do not show what keeps it
- * down.
- *
- * @param since      when it was shut down, or the time of its last line
- * @param starting   its last process, if that has neither finished starting nor ended
- * @param unanswered empty if it was shut down
+ * A node that is down or out of reach at the end while others go on, as far as the text logs alone show it. They do not show what
+ * keeps it so.
  */
-public record Missing(LogTime since, Optional<KafkaProcess> starting, Optional<Unanswered> unanswered) {
+public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Unanswered {
+    LogTime since();
+
+    /** @param starting its last process, if that has neither finished starting nor ended */
+    record ShutDown(LogTime since, Optional<KafkaProcess> starting) implements Missing {
+    }
+
+    /** It lost the lead of the quorum, and {@link Reachability#BROKEN nothing has reached it} since. */
+    record FormerLeader(LogTime since) implements Missing {
+    }
+
     /** @param log one of {@code all} */
-    public static Optional<Missing> of(NodeLog log, TextLogs all) {
+    static Optional<Missing> of(NodeLog log, TextLogs all) {
         if (log.nodeId().isEmpty() || log.last().utc().isEmpty()) {
             return Optional.empty();
         }
@@ -28,17 +36,22 @@ public record Missing(LogTime since, Optional<KafkaProcess> starting, Optional<U
             return Optional.empty();
         }
         if (log.current().filter(Missing::serves).isPresent()) {
-            return Unanswered.of(node, cluster)
-                .map(silence -> new Missing(silence.since(), Optional.empty(), Optional.of(silence)));
+            return Unanswered.of(node, cluster).map(Missing.class::cast).or(() -> formerLeader(log, cluster));
         }
         Optional<KafkaProcess> starting = log.current().filter(process -> process.ending().isEmpty());
         return log.processes().stream().filter(Missing::hasServed).reduce((earlier, later) -> later).flatMap(KafkaProcess::ending)
             .filter(ending -> CauseKind.of(ending) == CauseKind.STOPPED && isOutlived(ending, cluster))
-            .map(ending -> new Missing(ending.at(), starting, Optional.empty()));
+            .map(ending -> new ShutDown(ending.at(), starting));
+    }
+
+    private static Optional<Missing> formerLeader(NodeLog log, TextLogs cluster) {
+        return log.events().stream().filter(event -> event.is(Stalls.LOST_LEAD)).max(Comparator.comparing(LogEvent::last))
+            .filter(resigned -> Reachability.of(log, resigned, cluster) == Reachability.BROKEN)
+            .map(resigned -> new FormerLeader(resigned.last()));
     }
 
     /** Whether a process has finished starting, and its log shows no end. */
-    public static boolean serves(KafkaProcess process) {
+    static boolean serves(KafkaProcess process) {
         return hasServed(process) && process.ending().isEmpty();
     }
 

@@ -3,6 +3,7 @@ package kraftaudit.replay.nodes;
 import java.util.List;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
 /**
@@ -21,21 +22,43 @@ public enum Reachability {
     /** Calls that were under way during an election have all timed out after this time. */
     private static final long UNDER_WAY_MS = 5_000;
 
+    /** @param lastLed the last time at which the node led the quorum, in this term or a later one */
+    private record LostLead(int node, long ended, long replaced, long lastLed) {
+    }
+
     static Reachability of(Absence absence, List<Term> terms, TextLogs logs, Contacts contacts) {
-        int node = absence.node();
-        Term lost = absence.lostTerm().orElseThrow();
-        long replaced = lost.successor().orElseThrow();
-        // A node that could not call the others either shows by its own calls how long that lasts.
-        if (absence.cause() != CauseKind.CUT_OFF || contacts.missedVoters(node, lost.last(), replaced)) {
+        if (absence.cause() != CauseKind.CUT_OFF) {
             return RESTORED;
         }
-        long failed = contacts.lastTimeoutTo(node, lost.last(), replaced).orElse(replaced);
-        long end = terms.get(terms.size() - 1).last();
-        boolean retried = failed - replaced > UNDER_WAY_MS;
+        Term lost = absence.lostTerm().orElseThrow();
+        long led = terms.stream().filter(term -> term.leader() == lost.leader()).mapToLong(Term::last).max().orElseThrow();
+        LostLead lead = new LostLead(lost.leader(), lost.last(), lost.successor().orElseThrow(), led);
+        return of(lead, terms.get(terms.size() - 1).last(), logs, contacts);
+    }
+
+    /** The same for the last time that a node lost the lead, from the text logs alone. */
+    static Reachability of(NodeLog log, LogEvent resigned, TextLogs logs) {
+        int node = log.nodeId().orElseThrow();
+        long time = resigned.last().millis();
+        Contacts contacts = new Contacts(logs);
+        // The calls that a frozen leader has missed all time out before it notices anything.
+        if (contacts.lastTimeoutTo(node, time, time).orElse(time) - time <= Contacts.SENT_AFTER_MS) {
+            return RESTORED;
+        }
+        boolean leadsAgain = log.events().stream().anyMatch(event -> event.is("BECAME_ACTIVE") && event.last().millis() > time);
+        return of(new LostLead(node, time, time, leadsAgain ? contacts.end() : time), contacts.end(), logs, contacts);
+    }
+
+    private static Reachability of(LostLead lead, long end, TextLogs logs, Contacts contacts) {
+        // A node that could not call the others either shows by its own calls how long that lasts.
+        if (contacts.missedVoters(lead.node(), lead.ended(), lead.replaced())) {
+            return RESTORED;
+        }
+        long failed = contacts.lastTimeoutTo(lead.node(), lead.ended(), lead.replaced()).orElse(lead.replaced());
+        boolean retried = failed - lead.replaced() > UNDER_WAY_MS;
         boolean retriesGetThrough = retried && Math.min(end, contacts.end()) - failed > Contacts.REPEATED_WITHIN_MS;
-        boolean ledSince = terms.stream()
-            .anyMatch(term -> term.leader() == node && term.last() - failed > Contacts.REPEATED_WITHIN_MS);
-        boolean calledSince = logs.ofNode(node).stream().flatMap(log -> log.events().stream())
+        boolean ledSince = lead.lastLed() - failed > Contacts.REPEATED_WITHIN_MS;
+        boolean calledSince = logs.ofNode(lead.node()).stream().flatMap(log -> log.events().stream())
             .anyMatch(event -> isRequestToController(event) && event.last().millis() > failed);
         if (retriesGetThrough || ledSince || calledSince) {
             return RESTORED;

@@ -21,7 +21,7 @@ import kraftaudit.replay.cluster.TextLogs;
  * @param callers the nodes that try to reach it
  * @param line    where one of them says so
  */
-public record Unanswered(LogTime since, long missed, List<Integer> callers, LogLine line) {
+public record Unanswered(LogTime since, long missed, List<Integer> callers, LogLine line) implements Missing {
     /** Nodes retry each other every few seconds. */
     static final long RETRY_MS = 5_000;
 
@@ -44,7 +44,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
         SortedMap<Integer, Failures> calls = new TreeMap<>();
         for (NodeLog other : logs.nodes()) {
             if (other.nodeId().isPresent() && other.last().utc().isPresent()) {
-                Stream.concat(refusals(node, other), timeouts(node, other, end))
+                Stream.concat(refusals(node, other), spells(node, other, end))
                     .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
                     .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
             }
@@ -59,9 +59,9 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
             .map(event -> new Failures(event.first(), event.last(), event.line()));
     }
 
-    /** Calls that were under way time out once, and an idle caller logs nothing after that. These go on until all logs end. */
-    private static Stream<Failures> timeouts(int node, NodeLog caller, long end) {
-        return caller.failedCalls().stream().filter(failed -> failed.peer() == node && failed.timedOut())
+    /** Calls that were under way fail once, and an idle caller logs nothing after that. These go on until all logs end. */
+    private static Stream<Failures> spells(int node, NodeLog caller, long end) {
+        return caller.failedCalls().stream().filter(failed -> failed.peer() == node)
             .filter(failed -> failed.last().millis() - failed.first().millis() > RETRY_MS)
             .filter(failed -> end - failed.last().millis() <= Contacts.REPEATED_WITHIN_MS)
             .map(failed -> new Failures(failed.first(), failed.last(), failed.line()));

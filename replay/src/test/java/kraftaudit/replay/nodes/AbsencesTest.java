@@ -64,8 +64,30 @@ class AbsencesTest {
         "login", "ERROR [ReplicaFetcher replicaId=#, leaderId=12, fetcherId=0] Connection to node 12 (/10.0.0.2:9092) failed "
             + "authentication due to: Authentication failed",
         "stored", "INFO [QuorumController id=#] Replayed UserScramCredentialRecord creating new entry for a with mechanism b.");
-    private static final Map<String, String> LINES = Stream.of(CALLS, STARTS_AND_STOPS, ERRORS_AND_REMEDIES)
+    private static final Map<String, String> LEADERS = Map.of(
+        "resigned", "INFO [RaftManager id=#] Completed transition to ResignedState(epoch=1) from Leader(localId=#, epoch=1)",
+        "called", "ERROR [ControllerApis nodeId=#] Unexpected error handling request RequestHeader(apiKey=BROKER_HEARTBEAT, "
+            + "apiVersion=2) (a.B)\norg.apache.kafka.common.errors.NotControllerException: The active controller is node 2.",
+        "closed", "INFO [RaftManager id=#] Cancelled in-flight API_VERSIONS request with correlation id 7 due to node 1 being "
+            + "disconnected (elapsed time since creation: 5ms, elapsed time since send: 5ms, throttle time: 0ms, "
+            + "request timeout: 2000ms)",
+        "idle", "INFO [BrokerServer id=#] Something",
+        "tookOver", "INFO [Broker id=#] Leader a-0 with topic id Some(wchElXSmQ3SLDxWhbfoWPw) starts at leader epoch 1 from "
+            + "offset 76 with partition epoch 1, high watermark 75, ISR [12], adding replicas [] and removing replicas [] . "
+            + "Previous leader Some(11) and previous leader epoch was 0.",
+        "short", loaded("a-0", 74),
+        "whole", loaded("a-0", 75),
+        "future", loaded("a-0.628b66deab9148caab01bf812d84c6dc-future", 3),
+        "tooFew", "ERROR [ReplicaManager broker=#] Error processing append operation on partition a-0 (a.B)\n"
+            + "org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient",
+        "inSync", "INFO [Partition a-0 broker=#] ISR updated to 11,12  and version updated to 8");
+    private static final Map<String, String> LINES = Stream.of(CALLS, STARTS_AND_STOPS, ERRORS_AND_REMEDIES, LEADERS)
         .flatMap(lines -> lines.entrySet().stream()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
+    private static String loaded(String folder, int end) {
+        return "INFO Completed load of Log(dir=/data/" + folder + ", topicId=wchElXSmQ3SLDxWhbfoWPw, topic=a, partition=0, "
+            + "highWatermark=0, lastStableOffset=0, logStartOffset=0, logEndOffset=" + end + ") with 1 segments";
+    }
 
     private static long at(int second) {
         return ZERO + 1000L * second;
@@ -141,6 +163,9 @@ class AbsencesTest {
         STOPPED       | 11 99 signal; 11 105 start; 11 106 unclean
         KILLED        | 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 damaged
         POWER_LOSS    | 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 damaged; 11 107 damaged; 11 108 damaged
+        POWER_LOSS    | 11 92 fetch; 12 100 tookOver; 11 105 start; 11 106 unclean; 11 107 short
+        KILLED        | 11 92 fetch; 12 100 tookOver; 11 105 start; 11 106 unclean; 11 107 whole; 11 107 future
+        KILLED        | 12 80 tookOver; 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 short
         """)
     void theNextStartShowsWhatHappenedToTheDisk(CauseKind expected, String lines) {
         assertEquals(expected,
@@ -171,6 +196,45 @@ class AbsencesTest {
         assertEquals(expected, log.processes().stream().anyMatch(process -> WrongAddress.calledBy(process, log).isPresent()));
     }
 
+    /** Controller 1 leads until second 90, and controller 2 from second 94 to the end. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        BROKEN    | 105 | 2 96 fetch
+        NOT_SHOWN | 200 | 2 96 fetch
+        RESTORED  | 105 | 2 96 fetch; 1 100 called
+        BROKEN    | 105 | 1 94 called; 2 96 fetch
+        RESTORED  | 105 | 2 96 fetch; 1 96 third
+        BROKEN    | 105 | 2 96 fetch; 2 99 fetch; 2 102 fetch
+        RESTORED  | 110 | 2 96 fetch; 2 99 fetch; 2 102 fetch
+        """)
+    void aFormerLeaderIsOutOfReachUntilACallGetsThrough(Reachability expected, int end, String lines) {
+        Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
+            new Term(2, 2, at(94), at(end), OptionalLong.empty(), true)),
+            logs("2 92 fetch; 1 93 resigned; " + lines + "; 11 " + end + " idle"), Map.of());
+        assertEquals(List.of(expected), absences.lostLeads().stream().map(absences::reach).toList());
+    }
+
+    /** Broker 11 goes on until second 105. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ShutDown     | 1 90 signal; 1 91 stopped
+        ShutDown     | 1 90 signal; 1 91 stopped; 1 103 start; 1 104 idle
+                     | 1 90 signal; 1 91 stopped; 1 100 start; 1 104 ready
+                     | 1 102 signal; 1 103 stopped
+        Unanswered   | 2 94 fetch; 2 98 fetch; 2 102 fetch
+        Unanswered   | 2 94 closed; 2 98 closed; 2 102 closed
+                     | 2 86 fetch; 2 90 fetch; 2 94 fetch
+                     | 2 102 fetch
+        FormerLeader | 2 92 fetch; 1 93 resigned; 2 96 fetch
+                     | 2 92 fetch; 1 93 resigned; 2 96 fetch; 1 100 called
+                     | 2 92 fetch; 2 96 fetch; 1 97 resigned
+        """)
+    void theTextLogsShowThatANodeIsMissing(String expected, String lines) {
+        TextLogs logs = logs("1 1 ready; " + lines + "; 11 105 idle");
+        assertEquals(Optional.ofNullable(expected),
+            Missing.of(logs.ofNode(1).get(0), logs).map(missing -> missing.getClass().getSimpleName()));
+    }
+
     /** The error is in the first line. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -185,6 +249,9 @@ class AbsencesTest {
                           | 11 100 login; 1 101 stored; 11 104 login; 11 106 fetch
         PEER_STARTED      | 12 100 refused; 11 105 start; 11 110 ready
                           | 12 100 refused; 11 105 start
+        ISR_CHANGED       | 11 100 tooFew; 12 100 inSync; 11 104 idle
+                          | 11 100 tooFew; 12 100 inSync; 11 101 idle
+                          | 11 100 tooFew; 12 95 inSync; 11 104 idle
         """)
     void anErrorEndsWhenWhatFailedWorksAgain(Remedy expected, String lines) {
         TextLogs logs = logs(lines);

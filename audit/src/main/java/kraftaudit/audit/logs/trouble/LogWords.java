@@ -207,12 +207,16 @@ public final class LogWords {
     }
 
     private static String missing(Missing missing) {
-        if (missing.unanswered().isPresent()) {
-            return unanswered(missing.unanswered().get());
+        if (missing instanceof Unanswered silence) {
+            return unanswered(silence);
         }
-        return "was shut down" + at(missing.since()) + missing.starting()
-            .map(process -> ", and its log ends during the start at " + time(process.first(), missing.since()))
-            .orElse(", and its log shows no successful start since") + ". Other nodes went on running";
+        if (missing instanceof Missing.ShutDown down) {
+            return "was shut down" + at(down.since()) + down.starting()
+                .map(process -> ", and its log ends during the start at " + time(process.first(), down.since()))
+                .orElse(", and its log shows no successful start since") + ". Other nodes went on running";
+        }
+        return "stopped leading the quorum" + at(missing.since()) + ", while the calls to it timed out. Nothing shows that the "
+            + "other nodes can reach it again";
     }
 
     /** What follows the name of the node. */
