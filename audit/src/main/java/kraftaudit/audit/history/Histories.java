@@ -63,7 +63,7 @@ public final class Histories {
     public List<Incident> lastingIncidents(int id) {
         return analysis.unplanned().stream()
             .filter(incident -> incident.absences().stream().anyMatch(absence -> absence.node() == id && absence.lasts()))
-                .toList();
+            .toList();
     }
 
     /** Whether some of these starts failed while the metadata log shows their node away, be it for planned work. */

@@ -177,8 +177,7 @@ final class EndRules {
         String disk = AbsenceWords.disk(node).map(sentence -> " " + sentence).orElse("");
         Assessment assessment = Assessment.of(Urgency.DOWN, silence, IncidentWords.sentence(found) + disk).about(ids)
             .joining(List.copyOf(early)).blaming(node.blame()).at(silence.since().millis())
-                .shownBy(List.of(silence.line().toString()))
-            .because("See " + silence.line() + ".")
+            .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
             .needs(askWhetherRunning(node));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));
     }

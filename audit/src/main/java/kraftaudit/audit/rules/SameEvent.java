@@ -171,6 +171,6 @@ final class SameEvent {
     private List<Incident> stillOutOfSync(int node) {
         return analysis.unplanned().stream().filter(incident -> incident.episodes().stream()
             .anyMatch(episode -> episode.node() == node && episode.lasts() && episode.type() == Episode.Type.OUT_OF_SYNC))
-                .toList();
+            .toList();
     }
 }

@@ -19,8 +19,7 @@ import kraftaudit.replay.lives.LogEnds.Partition;
 
 /**
  * Finds the starts at which a partition ended below the high watermark with which another broker had taken over its lead. A
- * leader
- * has written everything below that offset, and a kill takes nothing from the page cache.
+ * leader has written everything below that offset, and a kill takes nothing from the page cache.
  */
 final class ShortLogs {
     private final Map<Integer, List<Loaded>> loads = new HashMap<>();

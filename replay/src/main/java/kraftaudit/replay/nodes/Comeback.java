@@ -47,7 +47,7 @@ public record Comeback(CauseKind disk, LogEvent shownBy) {
     private static List<LogEvent> loggedBy(KafkaProcess process, NodeLog log) {
         return during(process, log).stream()
             .filter(event -> event.first().compareTo(process.first()) >= 0 || event.last().compareTo(process.last()) <= 0)
-                .toList();
+            .toList();
     }
 
     /** Kafka marks a log directory as clean only if it could close all logs in it. */

@@ -11,8 +11,8 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
 /**
- * A node that is down or out of reach at the end while others go on, as far as the text logs alone show it. They do not show what
- * keeps it so.
+ * A node that is down or out of reach at the end while others go on, as far as the text logs alone show it. They do not show why
+ * it stays away.
  */
 public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Unanswered {
     LogTime since();
