@@ -68,7 +68,7 @@ final class ShortLogs {
     private Optional<LogEvent> shortfall(int node, Loaded load, LogTime gone) {
         return successions.getOrDefault(new Lead(node, load.partition()), List.of()).stream()
             .filter(next -> next.highWatermark() > load.end() && isBetween(gone, next.time(), load.time())).findFirst()
-            .map(next -> event(load, next.highWatermark()));
+            .flatMap(next -> event(load, next.highWatermark()));
     }
 
     /** Times of two nodes can only be compared if their zones are known. */
@@ -77,10 +77,12 @@ final class ShortLogs {
             && time.millis() <= until.millis();
     }
 
-    private static LogEvent event(Loaded load, long highWatermark) {
-        Catalogue.Match match = Catalogue.builtIn().message("Recovered " + load.partition().name() + " up to offset " + load.end()
-            + " below high watermark " + highWatermark, 0, true);
-        return new LogEvent(load.time(), load.time(), 1, LogLevel.INFO, "", Optional.of(match.known()), Optional.empty(),
-            match.fields(), Optional.empty(), load.line(), false);
+    /** Empty if the catalogue does not take the name for that of a partition. */
+    private static Optional<LogEvent> event(Loaded load, long highWatermark) {
+        String words = "Recovered " + load.partition().name() + " up to offset " + load.end() + " below high watermark "
+            + highWatermark;
+        return Optional.ofNullable(Catalogue.builtIn().message(words, 0, true)).map(match -> new LogEvent(load.time(),
+            load.time(), 1, LogLevel.INFO, "", Optional.of(match.known()), Optional.empty(), match.fields(), Optional.empty(),
+            load.line(), false));
     }
 }
