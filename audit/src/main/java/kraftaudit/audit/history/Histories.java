@@ -1,5 +1,6 @@
 package kraftaudit.audit.history;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -18,6 +20,7 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
@@ -56,6 +59,18 @@ public final class Histories {
         return NodeHistory.of(id, noticed, absences, analysis.replicas().states(), analysis.textLogs());
     }
 
+    /** The incidents for which a node is still away at the end. */
+    public List<Incident> lastingIncidents(int id) {
+        return analysis.unplanned().stream()
+            .filter(incident -> incident.absences().stream().anyMatch(absence -> absence.node() == id && absence.lasts()))
+            .toList();
+    }
+
+    /** Whether some of these starts failed while the metadata log shows their node away, be it for planned work. */
+    public boolean failedWhileAway(List<Ending> starts) {
+        return noticed.stream().anyMatch(absence -> !Collections.disjoint(absence.failedStarts(), starts));
+    }
+
     /** Whether {@code collect} saw the process of some node. Without that, all may have died when the metadata log ends. */
     public boolean isAnySeenRunning() {
         return analysis.nodes().stream().flatMap(node -> analysis.replicas().states().signs(node.id()).stream())
@@ -80,6 +95,11 @@ public final class Histories {
     public List<Absence> lostLeads() {
         Set<Term> told = noticed.stream().flatMap(absence -> absence.lostTerm().stream()).collect(Collectors.toSet());
         return absences.lostLeads().stream().filter(absence -> !told.contains(absence.lostTerm().orElseThrow())).toList();
+    }
+
+    /** See {@link Absences#reach}. */
+    public Reachability reach(Absence lostLead) {
+        return absences.reach(lostLead);
     }
 
     /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */

@@ -74,8 +74,8 @@ final class LoggedTrouble {
         for (LogTrouble trouble : all(input)) {
             if (trouble.kind() == Kind.TRUNCATED) {
                 truncations.parts(trouble).forEach(part -> reportTruncation(part, truncations, verdict));
-            } else if (trouble.kind() != Kind.VANISHED) {
-                // A process that vanished has no stated cause, and silence is no evidence.
+            } else if (trouble.cause().isPresent()) {
+                // What no line states is in the history of the node, which has the other sources too.
                 rule.report(trouble, verdict);
             }
         }
@@ -113,7 +113,7 @@ final class LoggedTrouble {
         Optional<Urgency> urgency = urgency(trouble, outdated);
         List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)
-            && !sameEvent.happenedWhileAway(trouble)) {
+            && !Histories.of(input.analysis()).failedWhileAway(trouble.endings())) {
             broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(stated(trouble, Urgency.UNCERTAIN,
                 sort(trouble, Urgency.UNCERTAIN))).because(LogWords.MAY_BE_FORGED)).stream().toList());
             return;
