@@ -211,7 +211,8 @@ final class CrashChecks {
         List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
         Assessment assessment = doNotStart(losses, "The copies do not show whether a start is safe for "
-            + Names.count(partitions(losses).size(), "partition") + ".").because("Kafka can elect a leader that has lost messages, "
+            + Names.count(partitions(losses).size(), "partition") + ".")
+            .because("Kafka can elect a leader that has lost messages, "
             + "and the copies do not show where the logs end on " + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
         return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
