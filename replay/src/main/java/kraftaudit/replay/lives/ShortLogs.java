@@ -1,12 +1,18 @@
 package kraftaudit.replay.lives;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.cluster.KafkaProcess;
@@ -23,15 +29,13 @@ import kraftaudit.replay.lives.LogEnds.Partition;
  */
 final class ShortLogs {
     private final Map<Integer, List<Loaded>> loads = new HashMap<>();
-    private final Map<Lead, List<Succession>> successions = new HashMap<>();
+    /** The high watermarks with which others took over, by the time in UTC. */
+    private final Map<Lead, NavigableMap<Long, Long>> successions = new HashMap<>();
 
     private record Lead(int node, Partition partition) {
     }
 
     private record Loaded(Partition partition, long end, LogTime time, LogLine line) {
-    }
-
-    private record Succession(long highWatermark, LogTime time) {
     }
 
     void add(int node, Run run, Function<Stamp, LogTime> clock) {
@@ -41,9 +45,10 @@ final class ShortLogs {
                     new LogLine(run.line.file(), load.line())));
         }
         for (LogEnds.Takeover takeover : run.ends.takeovers) {
-            if (takeover.previousLeader() != node) {
-                successions.computeIfAbsent(new Lead(takeover.previousLeader(), takeover.partition()), any -> new ArrayList<>())
-                    .add(new Succession(takeover.highWatermark(), clock.apply(takeover.stamp())));
+            OptionalLong time = clock.apply(takeover.stamp()).utc();
+            if (takeover.previousLeader() != node && time.isPresent()) {
+                successions.computeIfAbsent(new Lead(takeover.previousLeader(), takeover.partition()), any -> new TreeMap<>())
+                    .merge(time.getAsLong(), takeover.highWatermark(), Math::max);
             }
         }
     }
@@ -51,13 +56,14 @@ final class ShortLogs {
     /** The log with one more event for each such start. All runs must have been added. */
     NodeLog addTo(NodeLog log) {
         int node = log.nodeId().orElse(Context.NO_NODE);
-        List<Loaded> own = loads.getOrDefault(node, List.of()).stream().filter(load -> log.files().contains(load.line().file()))
-            .toList();
+        NavigableMap<Long, List<Loaded>> own = loads.getOrDefault(node, List.of()).stream()
+            .filter(load -> load.time().utc().isPresent() && log.files().contains(load.line().file()))
+            .collect(Collectors.groupingBy(load -> load.time().millis(), TreeMap::new, Collectors.toList()));
         List<LogEvent> events = new ArrayList<>(log.events());
         for (int i = 1; i < log.processes().size(); i++) {
             LogTime gone = log.processes().get(i - 1).last();
             KafkaProcess next = log.processes().get(i);
-            own.stream().filter(load -> isBetween(next.first(), load.time(), next.last()))
+            between(own, next.first(), next.last()).flatMap(List::stream)
                 .flatMap(load -> shortfall(node, load, gone).stream()).findFirst().ifPresent(events::add);
         }
         events.sort(Comparator.comparing(LogEvent::first));
@@ -66,15 +72,17 @@ final class ShortLogs {
     }
 
     private Optional<LogEvent> shortfall(int node, Loaded load, LogTime gone) {
-        return successions.getOrDefault(new Lead(node, load.partition()), List.of()).stream()
-            .filter(next -> next.highWatermark() > load.end() && isBetween(gone, next.time(), load.time())).findFirst()
-            .flatMap(next -> event(load, next.highWatermark()));
+        return between(successions.getOrDefault(new Lead(node, load.partition()), Collections.emptyNavigableMap()), gone,
+            load.time()).filter(highWatermark -> highWatermark > load.end()).findFirst()
+            .flatMap(highWatermark -> event(load, highWatermark));
     }
 
     /** Times of two nodes can only be compared if their zones are known. */
-    private static boolean isBetween(LogTime from, LogTime time, LogTime until) {
-        return from.utc().isPresent() && time.utc().isPresent() && from.millis() <= time.millis()
-            && time.millis() <= until.millis();
+    private static <T> Stream<T> between(NavigableMap<Long, T> byTime, LogTime from, LogTime until) {
+        if (from.utc().isEmpty() || from.millis() > until.millis()) {
+            return Stream.empty();
+        }
+        return byTime.subMap(from.millis(), true, until.millis(), true).values().stream();
     }
 
     /** Empty if the catalogue does not take the name for that of a partition. */
