@@ -95,6 +95,11 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
             return this == CHANGE_SETTING || this == RESTART_WITH_SETTING;
         }
 
+        /** Whether such an action only stops, holds or examines nodes, and so may stay in a plan that has become a hold. */
+        public boolean isHarmless() {
+            return compareTo(CHECK) <= 0;
+        }
+
         /** Whether the plan must not start the nodes of such an action. */
         public boolean holdsBack() {
             return this == STOP || this == HOLD;

@@ -23,7 +23,7 @@ final class CheckedPlan {
         if (objection.isEmpty()) {
             return plan;
         }
-        List<Action> harmless = wanted.stream().filter(action -> action.type().compareTo(Type.CHECK) <= 0).toList();
+        List<Action> harmless = wanted.stream().filter(action -> action.type().isHarmless()).toList();
         return Planner.ordered(nodes, Stream.concat(Stream.of(hold(nodes, objection.get())), harmless.stream()).toList());
     }
 

@@ -40,7 +40,7 @@ public record Repairs(List<Action> actions, Repair repair) {
         }
         // An empty disk must not be formatted yet, and a script would be out of date when the hold is lifted.
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());
-        actions.removeIf(action -> action.type().compareTo(Type.CHECK) > 0 && !action.nodes().isEmpty()
+        actions.removeIf(action -> !action.type().isHarmless() && !action.nodes().isEmpty()
             && held.containsAll(action.nodes()) && (!action.tasks().isEmpty() || hasOnlyEmptyDisks(analysis, action.nodes())));
         actions.addAll(RepairActions.of(analysis, model, repair, nodes::name));
         if (recovers(actions)) {
@@ -53,7 +53,7 @@ public record Repairs(List<Action> actions, Repair repair) {
         return actions.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM);
     }
 
-    /** If the voters with sound logs are no majority, waiting for their leader would never end. */
+    /** If too few voters have a sound log, they can never elect a leader, so waiting does not help. */
     private static Repair withoutStart(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted) {
         List<Integer> faulty = wanted.stream().filter(action -> action.type() == Type.REFETCH_METADATA)
             .flatMap(action -> action.nodes().stream()).filter(nodes.quorum().voters()::contains).toList();

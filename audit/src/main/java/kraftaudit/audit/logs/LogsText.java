@@ -94,7 +94,7 @@ public final class LogsText {
         }
     }
 
-    /** A recent shutdown is no trouble, but a screen without trouble must not hide that a node is missing. */
+    /** A recent shutdown does not count as trouble, but the screen still has to say that a node is missing. */
     private static List<String> notBack(ChosenLogs logs) {
         List<NodeLog> all = logs.nodes().stream().map(ChosenLogs.Node::log)
             .filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent()).toList();

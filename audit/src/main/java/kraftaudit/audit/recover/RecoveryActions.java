@@ -56,7 +56,7 @@ final class RecoveryActions {
         List<Integer> starting = voters.stream().filter(id -> !held.contains(id)).toList();
         // With the new log in place, voters that come back by themselves would form a quorum in spite of the hold.
         if (starting.size() <= voters.size() / 2) {
-            return planOf(obstacles.stream().filter(action -> action.type().compareTo(Type.CHECK) <= 0).toList());
+            return planOf(obstacles.stream().filter(action -> action.type().isHarmless()).toList());
         }
         obstacles.stream().filter(action -> action.type() != Type.KEEP_DOWN).forEach(actions::add);
         prepare();

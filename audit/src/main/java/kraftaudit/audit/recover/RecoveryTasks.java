@@ -37,9 +37,9 @@ final class RecoveryTasks {
     }
 
     Task place(NewVoter voter) {
-        List<String> lines = new ArrayList<>(List.of(Task.call("skip_if_placed", RecoveredFolders.length(plan)),
-            "node_must_be_down",
-            Task.call("must_have_new_log", RecoveredFolders.length(plan))));
+        long length = RecoveredFolders.length(plan);
+        List<String> lines = new ArrayList<>(List.of(Task.call("skip_if_placed", length), "node_must_be_down",
+            Task.call("must_have_new_log", length)));
         if (voter.fresh()) {
             lines.add("must_be_new_directory");
         } else {

@@ -62,7 +62,7 @@ public final class StartRules {
     private StartRules() {
     }
 
-    /** What comparing the nodes shows, for a cluster of which there are only settings. */
+    /** Compares the nodes with each other when only their settings were given. */
     public static List<Problem> betweenNodes(Analysis analysis, boolean hasAllBrokers) {
         List<Problem> ofWork = hasAllBrokers ? WorkChecks.ofSettings(analysis) : List.of();
         return Stream.of(PeerChecks.of(analysis), ConnectionChecks.of(analysis), ofWork).flatMap(List::stream).toList();

@@ -52,7 +52,7 @@ final class WorkChecks {
         return of(analysis, List.of(SHARES));
     }
 
-    /** For settings alone. Hardly any of them provide for share groups, so that is not worth a line. */
+    /** For settings alone. It leaves out share groups, which few clusters configure. */
     static List<Problem> ofSettings(Analysis analysis) {
         return of(analysis, List.of());
     }

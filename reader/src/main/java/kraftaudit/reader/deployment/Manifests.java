@@ -132,8 +132,9 @@ final class Manifests {
             .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
                 mount.path("readOnly").asBoolean())).toList();
         PodNetwork network = new PodNetwork(workload.tree(), around);
-        return new Site(hasAlternative ? workload.file() : workload.folder() + ".", hasOtherNames ? Network.UNKNOWN : network,
-            volumes, Map.of(), Set.of(), false, network.gate(container));
+        String deployment = hasAlternative ? workload.file() : workload.folder() + ".";
+        Network reachable = hasOtherNames ? Network.UNKNOWN : network;
+        return new Site(deployment, reachable, volumes, Map.of(), Set.of(), false, network.gate(container));
     }
 
     private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {

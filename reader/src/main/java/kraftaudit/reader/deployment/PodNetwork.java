@@ -133,7 +133,8 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
         for (JsonNode entry : service.at("/spec/ports")) {
             int offered = entry.path("port").asInt(0);
             if (offered == port || offered == 0 || port == 0) {
-                return new Destination(isOwn ? Kind.OWN_SERVICE : Kind.OTHER, offered == port ? target(entry) : 0);
+                int targetPort = offered == port ? target(entry) : 0;
+                return new Destination(isOwn ? Kind.OWN_SERVICE : Kind.OTHER, targetPort);
             }
         }
         return new Destination(Kind.CLOSED_PORT, port);
