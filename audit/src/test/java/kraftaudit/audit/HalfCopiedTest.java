@@ -61,7 +61,7 @@ class HalfCopiedTest {
         cut("node1", 5000);
         cut("node2", 5000);
         assertTrue(run(1, "audit", folder).contains("show that it continued up to at least offset 118"));
-        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
+        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
     /** Kafka's offset index of node 2 ends with offset 101. */
@@ -98,7 +98,7 @@ class HalfCopiedTest {
         String report = run(0, "audit", "--stopped", folder);
         assertTrue(report.startsWith("UNCERTAIN Node 2 led epoch 2, and no copy has its records."), report);
         assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
-        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
+        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
     /** Leader 3 committed 17 records with node 2, whose copy only shows that it followed 3. */
@@ -108,7 +108,7 @@ class HalfCopiedTest {
         cut("node2", 4446);
         delete("node2", "{*.snapshot,*index,leader-epoch-checkpoint}");
         assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: node 3 led epoch 3"));
-        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("PERHAPS LOST"));
+        assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
     @Test

@@ -35,11 +35,11 @@ final class Doubts {
         Unread.sentence(findings).ifPresent(unread -> doubts.add(Assessment.of(Urgency.AT_RISK, Unread.RULE, unread)
             .as(Assessment.Role.CAUSE)));
         last.change().filter(change -> change.status() == Status.UNPROVEN).ifPresent(change -> doubts.add(
-            Assessment.of(Urgency.UNCERTAIN, change, "It is undecided whether the last voter change (" + last.answer()
-                + ", offset " + change.offset() + ") was committed: " + VoterChangeWords.written(change) + ".")
+            Assessment.of(Urgency.UNCERTAIN, change, "The last change of the voters may not have been committed.")
+                .because(VoterChangeWords.written(change))
                 .at(change.appended().timestamp())));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, leader,
-            "Node " + leader.id() + " led epoch " + leader.epoch() + ", and no copy has its records.")
+            "Controller " + leader.id() + " led epoch " + leader.epoch() + ", and no copy has its records.")
             .about(List.of(leader.id()))));
         if (recovery.provenEnd() == 0) {
             doubts.add(Assessment.of(Urgency.UNCERTAIN, history.clusterIds(), history.main().isEmpty()
@@ -68,7 +68,7 @@ final class Doubts {
         CaptureHistory history = analysis.cluster();
         List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().sorted().toList();
         String controllers = Names.nodes("controller", missing);
-        String unseen = "Records may have been committed that no copy here holds.";
+        String unseen = "The quorum may have committed records that are in none of these copies.";
         // A copy with another directory id, or without any id, can still be of a controller.
         boolean perhaps = history.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains));
@@ -78,9 +78,11 @@ final class Doubts {
         }
         String voters = Stream.concat(recovery.present().stream().map(Voter::id), missing.stream()).distinct().sorted()
             .map(String::valueOf).collect(Collectors.joining(","));
-        Action copyOrRecover = Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it. Only "
-            + "if the disks of a majority are gone, recover the quorum from these copies. Do not format a controller again: the "
-            + "brokers would rename their partition folders to *-stray.").tool("recover", "--voters " + voters + " --plan");
+        List<Action> copyOrRecover = List.of(
+            Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it."),
+            Action.of(Action.Type.CHECK, "Only if the disks of a majority of the controllers are gone, recover the quorum from "
+                + "these copies. Do not format a controller again: the brokers would rename their partition folders to *-stray.")
+                .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "No majority of the voters was copied: the files of " + controllers
                 + " are missing.").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
@@ -37,31 +38,36 @@ public record LastChange(String answer, Optional<Transition> change, String reas
 
     /** What a change of the voters does, in a few words; empty for a record that changes nothing, and for kraft.version. */
     static String what(Transition transition) {
+        return what(transition, English::and);
+    }
+
+    /** @param names says what to call some voters */
+    static String what(Transition transition, Function<List<Integer>, String> names) {
         if (!(transition.change() instanceof Transition.Voters voters)) {
             return "";
         }
         if (!voters.fixed().isEmpty()) {
             return "static to dynamic";
         }
-        return voters.difference().filter(difference -> !voters.formatted() || !difference.isEmpty()).map(LastChange::what)
-            .orElse("");
+        return voters.difference().filter(difference -> !voters.formatted() || !difference.isEmpty())
+            .map(difference -> what(difference, names)).orElse("");
     }
 
-    private static String what(VoterDifference difference) {
+    private static String what(VoterDifference difference, Function<List<Integer>, String> names) {
         List<String> parts = new ArrayList<>();
-        part(parts, "adds ", difference.added());
-        part(parts, "removes ", difference.removed());
-        part(parts, "replaces the disk of ", difference.replaced().stream().map(VoterDifference.Change::after).toList());
+        part(parts, names, "adds ", difference.added());
+        part(parts, names, "removes ", difference.removed());
+        part(parts, names, "replaces the disk of ", difference.replaced().stream().map(VoterDifference.Change::after).toList());
         List<Voter> updated = new ArrayList<>(difference.endpoints().stream().map(VoterDifference.Change::after).toList());
         difference.ranges().stream().map(VoterDifference.Change::after).filter(voter -> !updated.contains(voter))
             .forEach(updated::add);
-        part(parts, "updates ", updated);
+        part(parts, names, "updates ", updated);
         return String.join(", ", parts);
     }
 
-    private static void part(List<String> parts, String what, List<Voter> voters) {
+    private static void part(List<String> parts, Function<List<Integer>, String> names, String what, List<Voter> voters) {
         if (!voters.isEmpty()) {
-            parts.add(what + English.and(voters.stream().map(Voter::id).toList()));
+            parts.add(what + names.apply(voters.stream().map(Voter::id).toList()));
         }
     }
 

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import kraftaudit.replay.copy.Cause;
+import java.util.function.Function;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.VoterSet;
 
 /**
@@ -66,6 +68,21 @@ public record Transition(Change change, Cause appended, OptionalInt leader, Stat
     /** Log offset of the record. */
     public long offset() {
         return appended.offset();
+    }
+
+    /** The node ids that it adds to the voters; empty unless it adds some and removes none. */
+    public List<Integer> onlyAdded() {
+        return ids(VoterDifference::removed).isEmpty() ? ids(VoterDifference::added) : List.of();
+    }
+
+    /** The node ids that it removes from the voters; empty unless it removes some and adds none. */
+    public List<Integer> onlyRemoved() {
+        return ids(VoterDifference::added).isEmpty() ? ids(VoterDifference::removed) : List.of();
+    }
+
+    private List<Integer> ids(Function<VoterDifference, List<Voter>> which) {
+        Optional<VoterDifference> difference = change instanceof Voters voters ? voters.difference() : Optional.empty();
+        return difference.map(which).orElse(List.of()).stream().map(Voter::id).toList();
     }
 
     /** The first proof in the log, of a proven record. */

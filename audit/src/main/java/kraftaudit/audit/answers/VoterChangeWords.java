@@ -1,9 +1,7 @@
 package kraftaudit.audit.answers;
 
-import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.words.Names;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 
 /** Who wrote a change of the voters, and what became of it. */
@@ -11,10 +9,18 @@ final class VoterChangeWords {
     private VoterChangeWords() {
     }
 
-    /** By whom and when. */
+    /** Sentences on what the change does, who wrote it, and when. */
     static String written(Transition change) {
-        return (change.leader().isPresent() ? "leader " + change.leader().getAsInt() : "a leader") + " wrote it"
-            + When.text(" at ", change.appended().timestamp());
+        return "The change " + effect(change) + ". "
+            + (change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader") + " wrote it"
+            + When.text(" at ", change.appended().timestamp()) + " (offset " + change.offset() + ").";
+    }
+
+    private static String effect(Transition change) {
+        if (change.change() instanceof Transition.Voters voters && !voters.fixed().isEmpty()) {
+            return "turns the static quorum into a dynamic one";
+        }
+        return LastChange.what(change, ids -> Names.nodes("controller", ids));
     }
 
     static String lost(CaptureHistory history, Transition change) {
@@ -25,13 +31,10 @@ final class VoterChangeWords {
 
     /** Such as {@code Adding controller 4}. */
     private static String subject(Transition change) {
-        Optional<VoterDifference> difference = change.change() instanceof Transition.Voters voters ? voters.difference()
-            : Optional.empty();
-        List<Integer> added = difference.stream().flatMap(known -> known.added().stream()).map(Voter::id).toList();
-        List<Integer> removed = difference.stream().flatMap(known -> known.removed().stream()).map(Voter::id).toList();
-        if (added.isEmpty() == removed.isEmpty()) {
-            return "A change of the voters";
+        if (!change.onlyAdded().isEmpty()) {
+            return "Adding " + Names.nodes("controller", change.onlyAdded());
         }
-        return added.isEmpty() ? "Removing " + Names.nodes("controller", removed) : "Adding " + Names.nodes("controller", added);
+        return change.onlyRemoved().isEmpty() ? "A change of the voters"
+            : "Removing " + Names.nodes("controller", change.onlyRemoved());
     }
 }

@@ -44,6 +44,12 @@ public final class FindingWords {
         return "In detail: " + clauseWithPlace(finding) + ".";
     }
 
+    /** The same for a rule that has a headline of its own. It leaves out a subject that only repeats the headline. */
+    static String found(Finding finding) {
+        return finding.ruleId().equals("F14") ? IncidentWords.sentence(clause(finding.found()) + " (" + where(finding) + ")")
+            : detail(finding);
+    }
+
     private static String clauseWithPlace(Finding finding) {
         String place = where(finding);
         return what(finding) + (place.isEmpty() || place.equals(finding.subject()) ? "" : " (" + place + ")");

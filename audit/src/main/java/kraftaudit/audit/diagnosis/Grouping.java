@@ -134,8 +134,10 @@ final class Grouping {
             return List.of();
         }
         RulePage page = page(finding);
-        Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), "").about(scene.node())
-            .at(finding.where().timestamp().orElse(-1)).because(page.causes());
+        Optional<String> headline = RuleDefaults.headline(scene);
+        Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), headline.orElse("")).about(scene.node())
+            .at(finding.where().timestamp().orElse(-1))
+            .because(headline.map(any -> FindingWords.found(finding)).stream().toList()).because(page.causes());
         String advice = String.join(" ", page.section("What to do"));
         if (finding.severity() == Severity.NOTE) {
             return List.of(assessment.as(Role.DETAIL));

@@ -251,9 +251,9 @@ final class QuorumFaults {
     }
 
     private static Action checkBuild(Scene scene) {
-        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs; no release up to 4.4 has "
-            + "KIP-1262. If yours has it with another record key or first level than this report assumes, give those to "
-            + "--profile and repeat the audit. If the numbers are right, report this to those who made the build.");
+        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs, since no release up to 4.4 has "
+            + "KIP-1262. If your build uses another record key or first level than this report assumes, repeat the audit with "
+            + "those numbers in --profile. Otherwise the build has a bug, which its makers should know about.");
     }
 
     private static Fault ofClusterId(Scene scene) {

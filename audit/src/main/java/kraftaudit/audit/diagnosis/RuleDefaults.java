@@ -42,6 +42,17 @@ final class RuleDefaults {
         return UNCERTAIN_NOTES.contains(finding.ruleId()) ? Optional.of(Urgency.UNCERTAIN) : Optional.empty();
     }
 
+    /** Empty if the message of the finding is short enough to serve as one. */
+    static Optional<String> headline(Scene scene) {
+        Finding finding = scene.finding();
+        return switch (finding.ruleId()) {
+            case "F14" -> Optional.of("The copy of " + scene.nodeName()
+                + (finding.severity() == Severity.NOTE ? " may lack" : " lacks") + " records of its metadata log.");
+            case "C06" -> Optional.of("A checkpoint of " + scene.nodeName() + " goes beyond the end of its metadata log.");
+            default -> Optional.empty();
+        };
+    }
+
     /** The kind of step that the advice on the rule's page becomes. */
     static Type action(Rule rule) {
         return ACTIONS.getOrDefault(rule.id(), Type.FOLLOW_UP);

@@ -42,7 +42,7 @@ public final class UnusedSettings {
     }
 
     private enum Reason {
-        NOT_OWN("which is probably not the file that the node uses", "which are probably not the files that the nodes use"),
+        NOT_OWN("which may not be the file that the node uses", "which may not be the files that the nodes use"),
         NO_OWNER("for which it is not clear which node uses it", "for which it is not clear which nodes use them"),
         DIFFERS("which differs from another settings file of its node", "which differ from other settings files of their nodes"),
         UNREADABLE("which could not be read", "which could not be read"),

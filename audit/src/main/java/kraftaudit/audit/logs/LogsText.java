@@ -69,12 +69,16 @@ public final class LogsText {
             }
             String part = LogWords.unread(logs.files()).isEmpty() ? "" : "what could be read of ";
             page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : part)
-                + "these logs." + (errors == 0 ? "" : " They report other trouble, which is listed below."));
+                + "these logs." + (errors == 0 ? "" : " Their warnings and other errors are listed below."));
             notBack(logs).forEach(sentence -> page.line(0, 2, sentence));
             return;
         }
         LogTrouble first = logs.trouble().get(0);
-        page.line(0, 0, sentence(first));
+        List<String> story = LogWords.story(first, LogWords.node(first.node()));
+        page.line(0, 0, English.sentences(story.subList(0, 1)) + ".");
+        if (story.size() > 1) {
+            page.line(2, 2, English.sentences(story.subList(1, story.size())) + ".");
+        }
         first.cause().ifPresent(cause -> {
             page.line(2, 9, "Where  " + cause.line());
             LogWords.exceptionBeyond(sentence(first), cause).ifPresent(words -> page.line(2, 9, "Trace  " + words));

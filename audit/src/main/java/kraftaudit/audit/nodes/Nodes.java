@@ -2,7 +2,6 @@ package kraftaudit.audit.nodes;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -85,14 +84,23 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
         return !quorum.hasNoLeader() && brokers.stream().anyMatch(id -> !ids.contains(id) && !liveness(id).mayBeDown());
     }
 
-    /** Such as {@code brokers 11 and 12}, {@code controller 1} or {@code nodes 1, 2 and 3}. All are named. */
+    /**
+     * Such as {@code brokers 11 and 12} or {@code controller 1 and broker 11}. A node that has both roles is called a node, so
+     * that it has one noun in every sentence. All are named.
+     */
     public String name(List<Integer> ids) {
-        String role = "node";
-        if (brokers.containsAll(ids) && Collections.disjoint(ids, quorum.voters())) {
-            role = "broker";
-        } else if (quorum.voters().containsAll(ids) && Collections.disjoint(ids, brokers)) {
-            role = "controller";
+        List<Integer> onlyVoters = ids.stream().filter(id -> quorum.voters().contains(id) && !brokers.contains(id)).toList();
+        List<Integer> onlyBrokers = ids.stream().filter(id -> brokers.contains(id) && !quorum.voters().contains(id)).toList();
+        if (onlyVoters.size() + onlyBrokers.size() < ids.size()) {
+            return name("node", ids);
         }
+        if (onlyVoters.isEmpty()) {
+            return name("broker", ids);
+        }
+        return name("controller", onlyVoters) + (onlyBrokers.isEmpty() ? "" : " and " + name("broker", onlyBrokers));
+    }
+
+    private static String name(String role, List<Integer> ids) {
         return role + (ids.size() == 1 ? " " : "s ") + English.and(ids.size() <= MOST_LISTED ? ids : ranges(ids));
     }
 

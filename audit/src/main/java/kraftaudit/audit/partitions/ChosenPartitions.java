@@ -38,7 +38,7 @@ public record ChosenPartitions(Analysis analysis, List<Outlook> partitions) {
             .map(folder -> folder.name().partition()).distinct().toList();
         if (inexact.stream().anyMatch(folder -> folder.file().kind() == FileKind.PARTITION_LISTING)) {
             sentences.add("Without the batch headers, as after `collect`, a folder's last epoch and end are lower bounds: the "
-                + "best replica is only the likely one, and lost messages cannot be counted. Run this on the log directories "
+                + "best replica may be another one, and lost messages cannot be counted. Run this on the log directories "
                 + "for that.");
         }
         if (!copied.isEmpty()) {

@@ -116,7 +116,7 @@ public final class PartitionsText {
             case SEGMENTS -> "segments";
             case SETTINGS -> "server.properties";
             case SOME_SETTINGS -> "some of its settings";
-            case CHANGES_UNDER_WAY -> "changes under way, as it seems to have been running";
+            case CHANGES_UNDER_WAY -> "changes under way, as it may have been running";
             case METADATA -> "its metadata, which is missing, damaged or disputed (see audit)";
         }).toList();
         long leadsShort = analysis.replicas().outlooks().stream().flatMap(outlook -> outlook.replicas().stream())

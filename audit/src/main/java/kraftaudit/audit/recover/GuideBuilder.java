@@ -119,7 +119,32 @@ final class GuideBuilder {
         if (step.commands().size() > settings) {
             parts.addAll(parts(action, Kind.COMMANDS, step.commands().subList(settings, step.commands().size())));
         }
-        return new Guide.Step(step.number(), step.text().split("(?<=\\.) ", 2)[0].replaceFirst("\\.$", ""), step.nodes(), parts);
+        return new Guide.Step(step.number(), title(action), step.nodes(), parts);
+    }
+
+    private String title(Action action) {
+        String what = switch (action.type()) {
+            case STOP, SHUT_DOWN -> "Stop Kafka";
+            case HOLD, KEEP_DOWN -> "Keep Kafka stopped";
+            case CHECK -> "Check before anything is changed";
+            case WRITE_SCRIPT -> "Copy the script and set its variables";
+            case BLOCK_CONTROLLERS -> "Block the start";
+            case SAVE -> "Save the messages";
+            case REPAIR_FILES -> "Repair the files";
+            case CHANGE_SETTING -> "Change the settings";
+            case REPAIR_METADATA -> "Repair the metadata log";
+            case PLACE_RECOVERED_LOG -> "Put the new metadata log in place";
+            case VERIFY -> "Verify the repair";
+            case RECOVER_QUORUM -> "Recover the quorum";
+            case START, START_LAST -> "Start Kafka";
+            case WAIT -> "Wait for a leader";
+            case RESTART -> "Restart Kafka";
+            case REFETCH_METADATA -> "Fetch the metadata log again";
+            case ADMINISTER -> "Change the cluster with Kafka's tools";
+            case RESTART_WITH_SETTING -> "Restart Kafka with the new setting";
+            case FOLLOW_UP -> "Follow up afterwards";
+        };
+        return action.nodes().isEmpty() ? what : what + " on " + actions.name(action.nodes());
     }
 
     /** A new voter gets settings and a log of its own, so each of those parts names its node. */

@@ -75,6 +75,11 @@ final class RecoveryActions {
         return Plan.of(nodes, recovery.preparation().cluster(), wanted, recovery.clusterId(), "", 1);
     }
 
+    /** Such as {@code controllers 1 and 2}. */
+    String name(List<Integer> ids) {
+        return nodes.name(ids);
+    }
+
     /** The steps of going back, by their names. */
     Map<String, List<Task>> back() {
         return tasks.back(nodes.all());

@@ -116,7 +116,7 @@ public final class Sentences {
                 Whatever you start from, the other history is lost; `kraft-audit compare` shows both.""" + harmless);
         }
         loss.minority().ifPresent(leader -> lines.add("""
-            PERHAPS LOST: %s, whose log this is. The other voters can have elected another leader and gone on without what it
+            MAY BE LOST: %s, whose log this is. The other voters can have elected another leader and gone on without what it
             wrote. Copy them all and run `recover` again before you decide.""".formatted(leader)));
         if (loss.proven() > 0) {
             lines.add("LOST: %s does not have %s that had been committed.%s".formatted(copy,
@@ -127,20 +127,20 @@ public final class Sentences {
                 .formatted(English.count(loss.beyond(), "committed record")));
         }
         if (loss.unproven() > 0) {
-            lines.add("PERHAPS LOST: %s does not have %s that may have been committed; the copies do not show it.%s"
+            lines.add("MAY BE LOST: %s does not have %s that may have been committed; the copies do not show it.%s"
                 .formatted(copy, English.count(loss.unproven(), "record"), harmless));
         }
         if (!loss.unseen().isEmpty()) {
             boolean one = loss.unseen().size() == 1;
             lines.add("""
-                PERHAPS LOST: what was changed after %s. There is no sound copy of %s %s, and without %s nobody can say
+                MAY BE LOST: what was changed after %s. There is no sound copy of %s %s, and without %s nobody can say
                 whether more was committed. If a disk of %s can still be read, copy it and run `recover` again.""".formatted(
                 Times.local(source.timestamp()).orElse("offset " + source.endOffset()), one ? "controller" : "controllers",
                 ids(loss.unseen().stream().map(Voter::id).toList()), one ? "it" : "them", one ? "it" : "theirs"));
         }
         if (lines.size() == before) {
             lines.add("""
-                PERHAPS LOST: the copies do not show who the last voters were, so nobody can say whether other nodes hold more
+                MAY BE LOST: the copies do not show who the last voters were, so nobody can say whether other nodes hold more
                 committed changes.""");
         }
         if (loss.leaders() + loss.isrs() > 0) {
@@ -186,7 +186,7 @@ public final class Sentences {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("offset", "time", "committed", "lost change"));
         loss.changes().stream().limit(most).forEach(change -> rows.add(List.of(Long.toString(change.offset()),
-            Times.local(change.timestamp()).orElse(""), change.status() == Status.PROVEN ? "yes" : "perhaps", change.what())));
+            Times.local(change.timestamp()).orElse(""), change.status() == Status.PROVEN ? "yes" : "unknown", change.what())));
         long left = loss.changes().size() + loss.more() - rows.size() + 1;
         if (left > 0) {
             rows.add(List.of("", "", "", "and " + left + " more; kraft-audit changes --since " + loss.changes().get(0).offset()

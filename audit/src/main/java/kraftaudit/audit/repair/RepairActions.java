@@ -57,12 +57,12 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. They go to files in OLD, which kafka-dump-log.sh "
-            + "--print-data-log reads.";
+        String text = "Save the messages that Kafka cannot keep. The script writes them to files in OLD, which you can read "
+            + "with kafka-dump-log.sh --print-data-log.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " A log with a gap is cut there, and its broker fetches the rest again.";
+            text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
-        text += " Only the offsets that offsets.csv lists as SAVED leave their topics. To get those back, produce them again "
+        text += " The topics lose only the offsets that offsets.csv marks as SAVED. You can produce those messages again "
             + "after the start.";
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
@@ -78,7 +78,7 @@ public final class RepairActions {
                 + (repair.batch().topics().size() == 1 ? "the topic." : "those topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
-            "Block the controller, so that it cannot start without the repair."
+            "Block Kafka, so that it cannot start without the repair."
             + (controllers.size() > 1 ? " Finish this step on all of them before you go on." : ""), List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
@@ -101,7 +101,8 @@ public final class RepairActions {
             .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic()).distinct().toList();
         if (!topics.isEmpty()) {
             actions.add(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, allow unclean leader election again for "
-                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. Set KAFKA and BROKER for this.")
+                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. The command needs the variables "
+                + "KAFKA and BROKER.")
                 .with(new Task(topics.stream().map(this::allowUncleanAgain).toList())));
         }
     }
@@ -175,14 +176,14 @@ public final class RepairActions {
             .filter(node -> node.node().disks().stream().anyMatch(disk -> disk.contents().listed())).isPresent()));
         String collect = Action.PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
         if (!listed.get(true).isEmpty()) {
-            actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the node again with kraft-audit itself, which verifies "
+            actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the files again with this command, which verifies "
                 + "where each log ends. The shell script notes only the lengths of files, and those prove nothing after a crash.")
                 .run(collect));
         }
         if (!listed.get(false).isEmpty()) {
-            actions.add(Action.of(Type.CHECK, listed.get(false), "Collect the node, or copy its whole log directories. If its "
-                + "disks are gone for good, copy its new, empty directories and its server.properties instead. That gives up "
-                + "the messages that only it had.").run(collect));
+            actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories, or run the command below. If "
+                + "the disks are gone for good, copy the new, empty directories and server.properties instead. The plan then "
+                + "gives up the messages that were only on those disks.").run(collect));
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
@@ -107,8 +108,9 @@ final class BranchRules {
         List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();
         List<CopyHistory> controllers = joint.second().copies().stream()
             .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();
-        return LostBranches.twoHistories("Stop the new controllers now: " + joint.words() + ".", controllers,
-            Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name()));
+        return LostBranches.twoHistories("Stop the new controllers now: their history is replacing the old metadata.",
+            controllers, Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name()))
+            .because(English.sentences(List.of(joint.words())) + ".");
     }
 
     /** The folders of a cluster's copies. */

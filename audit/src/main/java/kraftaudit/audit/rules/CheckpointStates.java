@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
@@ -114,12 +115,15 @@ final class CheckpointStates {
         String copy = checkpoint.copy();
         String source = right.map(facts -> facts.id() + ".checkpoint of " + facts.copy())
             .orElse("the newest checkpoint of a node that has the right state");
-        return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The checkpoint of " + copy + " holds a wrong state: it "
-            + CheckpointWords.of(wrong) + ".")
+        return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The checkpoint of " + copy + " holds a wrong state.")
+            .because("It " + CheckpointWords.of(wrong) + ".")
             .because("A restart does not help, because the node loads that checkpoint.")
-            .needs(Action.of(Action.Type.REPAIR_FILES, "Stop " + copy + " and keep a copy of its __cluster_metadata-0. Move its "
-                + "*.checkpoint files out of the log directory, except the one whose name begins with 20 zeros. Copy in " + source
-                + ", and start it. Do the same on every broker that shows the wrong state."));
+            .needs(Stream.of("Stop Kafka on " + copy + ", and keep a copy of its __cluster_metadata-0.",
+                "Move the *.checkpoint files of " + copy + " out of its log directory, except the one whose name begins with "
+                    + "20 zeros.",
+                "Copy " + source + " into the __cluster_metadata-0 of " + copy + ".",
+                "Start Kafka on " + copy + " again. Every broker that shows the wrong state needs the same steps.")
+                .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList());
     }
 
     // ---- with each other ----

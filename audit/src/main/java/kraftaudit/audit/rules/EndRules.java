@@ -92,7 +92,7 @@ final class EndRules {
             NodeHistory node = Histories.of(analysis).node(id);
             if (isLeftDown(analysis, node)) {
                 verdict.examined();
-                reportLeftDown(node, verdict);
+                reportLeftDown(Nodes.of(analysis), node, verdict);
                 continue;
             }
             if (input.textLogs().nodes().size() < 2) {
@@ -104,7 +104,7 @@ final class EndRules {
             Optional<Absence> last = node.last().filter(absence -> !node.disk().isShown() && (absence.isUnheard()
                 || absence.cause() == CauseKind.KILLED && (absence.calls().isPresent() || isOutlived(analysis, absence))));
             if (!reported && last.isPresent()) {
-                reportAway(node, last.get(), verdict);
+                reportAway(Nodes.of(analysis), node, last.get(), verdict);
             } else if (!node.liveness().mayBeDown()) {
                 node.unanswered().ifPresent(silence -> reportUnanswered(analysis, node, silence, verdict));
             }
@@ -128,17 +128,17 @@ final class EndRules {
         return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
     }
 
-    private static void reportLeftDown(NodeHistory node, Verdict verdict) {
+    private static void reportLeftDown(Nodes nodes, NodeHistory node, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         long time = node.last().orElseThrow().from();
-        String found = "node " + node.id() + " was shut down at " + TimeWords.second(time) + node.starting()
+        String found = nodes.name(ids) + " was shut down at " + TimeWords.second(time) + node.starting()
             .map(process -> ", and its start at " + LogWords.time(process.first()) + " has not finished")
             .orElse(", and is still down while others run");
         Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, node.blame().kind()), IncidentWords.sentence(found)).about(ids)
-                .blaming(node.blame()).at(time).because(AbsenceWords.disk(node).stream().toList()).needs(next)));
+                .blaming(node.blame()).at(time).because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
     }
 
     /** Nodes that are stopped to be copied end together. */
@@ -146,10 +146,10 @@ final class EndRules {
         return analysis.last().timestamp() - absence.from() > OUTLIVED_MS;
     }
 
-    private static void reportAway(NodeHistory node, Absence absence, Verdict verdict) {
+    private static void reportAway(Nodes nodes, NodeHistory node, Absence absence, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
-        String found = AbsenceWords.clauses(List.of(absence)).get(0) + ", and has not followed the metadata log since "
-            + TimeWords.second(absence.from());
+        String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
+            + ", and has not followed the metadata log since " + TimeWords.second(absence.from());
         Action next = absence.isUnheard() ? Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()))
             : node.liveness().isKnownDown() ? Action.start(ids) : askWhetherRunning(node);
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
@@ -173,10 +173,12 @@ final class EndRules {
             return;
         }
         List<Integer> ids = List.of(node.id());
-        String found = "node " + node.id() + " " + LogWords.unanswered(silence);
-        String disk = AbsenceWords.disk(node).map(sentence -> " " + sentence).orElse("");
-        Assessment assessment = Assessment.of(Urgency.DOWN, silence, IncidentWords.sentence(found) + disk).about(ids)
+        Nodes nodes = Nodes.of(analysis);
+        List<String> story = LogWords.unanswered(silence, nodes.name(ids), nodes::name);
+        String found = String.join(": ", story);
+        Assessment assessment = Assessment.of(Urgency.DOWN, silence, IncidentWords.sentence(story.get(0))).about(ids)
             .joining(List.copyOf(early)).blaming(node.blame()).at(silence.since().millis())
+            .because(IncidentWords.sentence(story.get(1))).because(AbsenceWords.disk(node, nodes::name).stream().toList())
             .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
             .needs(askWhetherRunning(node));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));

@@ -21,6 +21,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentWords;
@@ -124,7 +125,7 @@ final class HealthRules {
                 Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(same.get(0).from()),
                     Optional.empty(), false);
                 verdict.broken(NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(same)),
-                    List.of(RepeatedTrouble.ofLeaders(same, reach)));
+                    List.of(RepeatedTrouble.ofLeaders(Nodes.of(input.analysis()), same, reach)));
             });
         }
     }

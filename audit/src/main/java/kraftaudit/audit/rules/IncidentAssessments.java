@@ -14,9 +14,10 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -62,8 +63,10 @@ final class IncidentAssessments {
         List<String> partitions = incident.episodes().stream()
             .filter(episode -> episode.lasts() || !incident.lasts()).flatMap(episode -> episode.partition().stream())
             .distinct().map(Entity::name).toList();
-        Assessment whole = Assessment.of(urgency(), incident, summary()).at(incident.from().timestamp()).about(nodes)
-            .affecting(partitions).because(why()).needs(actions());
+        List<String> story = story();
+        List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
+        Assessment whole = Assessment.of(urgency(), incident, story.get(0)).at(incident.from().timestamp()).about(nodes)
+            .affecting(partitions).because(rest).because(why()).needs(actions());
         List<Object> same = ofOwnBrokers();
         return same.isEmpty() ? whole : whole.joining(same).as(Assessment.Role.DETAIL);
     }
@@ -77,20 +80,26 @@ final class IncidentAssessments {
             .map(Object.class::cast).toList();
     }
 
-    private String summary() {
+    private String name(List<Integer> ids) {
+        return Nodes.of(analysis).name(ids);
+    }
+
+    /** A headline, and the sentences that go with it. */
+    private List<String> story() {
         List<Absence> replaced = incident.absences().stream().filter(absence -> !absence.isStall() && !absence.lasts())
             .filter(absence -> absence.notice().type() != Notice.Type.DIRECTORY_FAILED).toList();
         List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
         if (incident.lasts() || silences.size() != 1 || !isEveryNode(replaced, silences.get(0))) {
-            return IncidentWords.course(incident);
+            return IncidentWords.course(incident, this::name);
         }
         long from = silences.get(0).began().time();
         long until = replaced.stream().mapToLong(absence -> absence.notice().back().orElseThrow()).max().orElseThrow();
         String how = replaced.stream().allMatch(absence -> absence.cause() == CauseKind.KILLED) ? "was killed or lost power"
             : "restarted without a controlled shutdown";
-        return "The whole cluster was down for up to " + TimeWords.lasted(until - from) + " from " + TimeWords.second(from)
-            + ": every node " + how + "." + (incident.offline().isEmpty() ? ""
-            : " " + IncidentWords.sentence(IncidentWords.outage(incident)));
+        String headline = "The whole cluster was down for up to " + TimeWords.lasted(until - from) + " from "
+            + TimeWords.second(from) + ": every node " + how + ".";
+        return incident.offline().isEmpty() ? List.of(headline)
+            : List.of(headline, IncidentWords.sentence(IncidentWords.outage(incident)));
     }
 
     /** Whether each of several nodes came back as a new process after a time without a leader, and none had shut down. */
@@ -137,10 +146,11 @@ final class IncidentAssessments {
         List<String> why = new ArrayList<>();
         List<String> reach = new ArrayList<>();
         if (!incident.offline().isEmpty()) {
-            reach.add("Offline: " + Names.byTopic(incident.offline(), 3) + ".");
+            reach.add("Offline partitions by topic: " + Names.byTopic(incident.offline(), 3) + ".");
         }
         if (!incident.belowMinIsr().isEmpty()) {
-            reach.add("Below min ISR: " + Names.byTopic(incident.belowMinIsr(), 3) + ".");
+            reach.add((reach.isEmpty() ? "Partitions below min ISR by topic: " : "Below min ISR: ")
+                + Names.byTopic(incident.belowMinIsr(), 3) + ".");
         }
         if (!reach.isEmpty()) {
             why.add(String.join(" ", reach));
@@ -148,7 +158,7 @@ final class IncidentAssessments {
         incident.absences().stream().sorted(Comparator.comparing(absence -> !absence.lasts()))
             .flatMap(absence -> AbsenceWords.evidence(absence).stream()).findFirst().ifPresent(why::add);
         incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
-            .flatMap(node -> AbsenceWords.disk(node).stream()).distinct().forEach(why::add);
+            .flatMap(node -> AbsenceWords.disk(node, this::name).stream()).distinct().forEach(why::add);
         boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
         if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
@@ -156,10 +166,13 @@ final class IncidentAssessments {
                 + "default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
-            why.add("It ended at " + TimeWords.second(incident.until().timestamp()) + ": " + IncidentWords.end(incident) + ".");
+            why.add("It ended at " + TimeWords.second(incident.until().timestamp()) + ": "
+                + IncidentWords.end(incident, this::name) + ".");
         }
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
-            why.add("A setting changed " + IncidentWords.before(incident, 1).get(0) + ". This may be unrelated.");
+            Change change = incident.before().get(0);
+            why.add("A setting changed " + TimeWords.lasted(Math.max(0, incident.from().timestamp() - change.at().timestamp()))
+                + " earlier, which may be unrelated (" + ChangeSentences.of(change) + ").");
         }
         return why;
     }
@@ -188,8 +201,8 @@ final class IncidentAssessments {
         List<Integer> withoutDirectory = incident.episodes().stream()
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
             .map(episode -> episode.trigger().node()).toList();
-        add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory available again with its data, and check that "
-            + "log.dirs names it. The broker uses it from its next start on.");
+        add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory available again, with its data and "
+            + "under a path in log.dirs. The broker uses it from its next start on.");
         List<Integer> behind = Stream.concat(nodes(lasting(Episode.Type.OUT_OF_SYNC)).stream(),
             lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK)
                 .map(episode -> episode.trigger().node())).filter(node -> !needed.contains(node)).toList();
@@ -205,7 +218,7 @@ final class IncidentAssessments {
                 + "raise the replication throttle if one is set."));
         }
         add(actions, Type.ADMINISTER, nodes(incident.of(Episode.Type.VOTER_ENDS_EARLY)),
-            "Check with kafka-metadata-quorum.sh describe --replication that it follows the log.");
+            "Check that Kafka follows the metadata log, with `kafka-metadata-quorum.sh describe --replication`.");
         return actions;
     }
 
@@ -221,8 +234,8 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log for the reason why it stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Kafka logged no fatal error. If these are its newest logs, look for a kill, a reboot or a network failure in "
-                + "the logs of the machine or container.");
+            "Look for a kill, a reboot or a network failure in the logs of the machine or container. Kafka logged no fatal "
+                + "error, unless it has newer logs than these.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

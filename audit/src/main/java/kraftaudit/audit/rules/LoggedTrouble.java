@@ -73,7 +73,7 @@ final class LoggedTrouble {
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());
         for (LogTrouble trouble : all(input)) {
             if (trouble.kind() == Kind.TRUNCATED) {
-                truncations.parts(trouble).forEach(part -> reportTruncation(part, truncations, verdict));
+                truncations.parts(trouble).forEach(part -> rule.reportTruncation(part, truncations, verdict));
             } else if (trouble.cause().isPresent()) {
                 // What no line states is in the history of the node, which has the other sources too.
                 rule.report(trouble, verdict);
@@ -93,7 +93,7 @@ final class LoggedTrouble {
             .flatMap(trouble -> trouble.node().nodeId().stream().boxed()).collect(Collectors.toSet());
     }
 
-    private static void reportTruncation(LoggedTruncations.Part part, LoggedTruncations truncations, Verdict verdict) {
+    private void reportTruncation(LoggedTruncations.Part part, LoggedTruncations truncations, Verdict verdict) {
         Assessment assessment = stated(part.trouble(), part.confirmed() ? Urgency.LOST : Urgency.UNCERTAIN, part.rootCause())
             .as(Role.CAUSE).affecting(part.partitions()).because(part.offsets());
         if (part.confirmed()) {
@@ -250,20 +250,25 @@ final class LoggedTrouble {
     }
 
     /** What the text log says, without any action. */
-    private static Assessment stated(LogTrouble trouble, Urgency urgency, Object rootCause) {
+    private Assessment stated(LogTrouble trouble, Urgency urgency, Object rootCause) {
         LogEvent cause = cause(trouble);
-        String summary = English.sentences(List.of(LogWords.trouble(trouble))) + ".";
-        String trace = LogWords.exceptionBeyond(summary, cause).map(words -> ", with " + words).orElse("");
+        List<Integer> ids = trouble.node().nodeId().stream().boxed().toList();
+        List<String> story = LogWords.story(trouble, ids.isEmpty() ? LogWords.node(trouble.node()) : nodes.name(ids));
+        String summary = English.sentences(story.subList(0, 1)) + ".";
+        // The catalogue explains better what a dropped tail means.
+        List<String> details = story.size() == 1 || trouble.kind() == Kind.TAILS_CUT ? List.of()
+            : List.of(English.sentences(story.subList(1, story.size())) + ".");
+        String trace = LogWords.exceptionBeyond(String.join(" ", story), cause).map(words -> ", with " + words).orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         Assessment assessment = Assessment.of(urgency, rootCause, summary)
-            .about(trouble.node().nodeId().stream().boxed().toList()).at(began(trouble).utc().orElse(-1))
+            .about(ids).at(began(trouble).utc().orElse(-1)).because(details)
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList())
             .because(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream().toList())
             .because("See " + cause.line() + trace + (trace.endsWith(".") ? "" : ".")
                 + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
         return trouble.node().clusterId().isPresent() ? assessment
-            : assessment.because("The text log does not name its cluster. It is taken to belong to this one.");
+            : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
     }
 
     private static Assessment unconfirmed(Assessment assessment) {

@@ -14,14 +14,13 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -55,9 +54,9 @@ final class LostBranches {
     /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
     private static Assessment ledTwice(Analysis analysis, Branch branch) {
         Branch main = analysis.cluster().main().orElseThrow();
-        return Assessment.of(Urgency.ACT_NOW, Incident.Type.SPLIT, "The metadata log has two histories: from offset "
-            + branch.forkOffset().orElseThrow() + " on, " + main.holders().get(0) + " and " + branch.holders().get(0)
-            + " hold different records in the same epoch.").as(Assessment.Role.CAUSE_OF_ALL)
+        return Assessment.of(Urgency.ACT_NOW, Incident.Type.SPLIT, "The metadata log has two histories, one in "
+            + main.holders().get(0) + " and one in " + branch.holders().get(0) + ".").as(Assessment.Role.CAUSE_OF_ALL)
+            .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
             .because("That happens when a controller is restored from an older disk and leads an epoch a second time. Each "
                 + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.")
             .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy."))
@@ -148,16 +147,12 @@ final class LostBranches {
     }
 
     private static String howToRepeat(Transition change) {
-        Optional<VoterDifference> difference = change.change() instanceof Transition.Voters voters ? voters.difference()
-            : Optional.empty();
-        List<Integer> added = difference.stream().flatMap(known -> known.added().stream()).map(Voter::id).toList();
-        List<Integer> removed = difference.stream().flatMap(known -> known.removed().stream()).map(Voter::id).toList();
-        if (added.isEmpty() == removed.isEmpty()) {
-            return "If you still want that change of the voters, repeat it with kafka-metadata-quorum.sh.";
+        String repeat = "If you still want that change of the voters, repeat it with kafka-metadata-quorum.sh";
+        if (!change.onlyAdded().isEmpty()) {
+            return repeat + " add-controller on " + Names.nodes("controller", change.onlyAdded()) + ".";
         }
-        return "If you still want that change of the voters, repeat it with kafka-metadata-quorum.sh "
-            + (added.isEmpty() ? "remove-controller for " + Names.nodes("controller", removed)
-                : "add-controller on " + Names.nodes("controller", added)) + ".";
+        return repeat + (change.onlyRemoved().isEmpty() ? "."
+            : " remove-controller for " + Names.nodes("controller", change.onlyRemoved()) + ".");
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */
@@ -168,7 +163,7 @@ final class LostBranches {
             .because("Raft compares only offsets and epochs. As soon as those happen to match, a node follows the new quorum and "
                 + "loses its old metadata.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
-            .needs(Action.of(Action.Type.HOLD, "Start or restart no broker, and keep the copy of " + oldCopy + "."))
+            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the copy of " + oldCopy + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old history in " + oldCopy + ".")
                 .tool("recover", "--from=" + Quote.shell(oldCopy) + " --voters " + voters + " --plan"));
     }
@@ -179,12 +174,13 @@ final class LostBranches {
         if (id < 0 || !analysis.replicas().liveness(id).isKnownDown()) {
             return List.of();
         }
-        return List.of(Assessment.of(Urgency.ACT_NOW, "R07", "Do not start node " + id + " yet: its metadata log goes further "
-                + "than that of every controller, and a start can discard the rest.").about(List.of(id))
-            .because("It has epoch " + observer.lastEpoch() + " and ends at offset " + observer.endOffset() + ". Either a "
+        return List.of(Assessment.of(Urgency.ACT_NOW, "R07", "Do not start " + Nodes.of(analysis).name(List.of(id))
+                + " yet: a start can discard metadata that no controller has.").about(List.of(id))
+            .because("Its metadata log goes further than that of every controller, to offset " + observer.endOffset()
+                + " in epoch " + observer.lastEpoch() + ". Either a "
                 + "controller was restored from an older disk, or the controllers were copied long before it.")
-            .needs(Action.of(Action.Type.HOLD, List.of(id), "Leave it stopped, copy the controllers again and repeat the audit. "
-                + "If they are still behind, keep them stopped too, and plan a recovery from " + observer.copy() + " with "
-                + "`kraft-audit recover --plan`.")));
+            .needs(Action.of(Action.Type.HOLD, List.of(id), "Leave Kafka stopped until you have repeated the audit with new "
+                + "copies of the controllers. If they are still behind, keep them stopped too, and plan a recovery from "
+                + observer.copy() + " with `kraft-audit recover --plan`.")));
     }
 }

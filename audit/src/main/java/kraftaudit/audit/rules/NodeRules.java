@@ -157,7 +157,7 @@ final class NodeRules {
             + "(kafka-metadata-quorum.sh remove-controller --controller-id " + voter + " --controller-directory-id=" + old
             + "), then run add-controller on node " + voter + ".");
         Action findDisk = Action.of(Action.Type.CHECK, List.of(voter), "Look for the old disk, with directory id " + old
-            + ". The other voters are no majority without it, so only `kraft-audit recover` helps if it is gone.");
+            + ". Without it, the other voters cannot form a majority. If it is gone, use `kraft-audit recover`.");
         return Assessment.of(Urgency.AT_RISK, NodeRules.class, "Controller " + voter
             + " has a new disk, so it can no longer vote.")
             .about(List.of(voter)).because("Its disk was replaced or formatted again: the voter set names directory id " + old

@@ -13,6 +13,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -39,7 +40,7 @@ final class RepeatedTrouble {
         }
         alike.forEach((pattern, incidents) -> {
             if (incidents.size() > 1) {
-                Assessment all = assess(pattern, incidents);
+                Assessment all = assess(Nodes.of(analysis), pattern, incidents);
                 incidents.forEach(incident -> byIncident.put(incident, all));
             }
         });
@@ -63,14 +64,14 @@ final class RepeatedTrouble {
     }
 
     /** Leaders that lost the lead for one cause, and are in no incident. */
-    static Assessment ofLeaders(List<Absence> absences, Reachability reach) {
+    static Assessment ofLeaders(Nodes nodes, List<Absence> absences, Reachability reach) {
         Urgency urgency = switch (reach) {
             case BROKEN -> Urgency.AT_RISK;
             case NOT_SHOWN -> Urgency.UNCERTAIN;
             case RESTORED -> Urgency.OVER;
         };
         CauseKind cause = absences.get(0).cause();
-        Assessment assessment = assess(urgency, new Pattern(cause, List.of()), absences, absences.size(), absences)
+        Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(), absences)
             .because(AbsenceWords.evidence(absences.get(0)).stream().toList());
         if (cause == CauseKind.CUT_OFF && absences.size() == 1) {
             assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
@@ -79,34 +80,37 @@ final class RepeatedTrouble {
             return assessment;
         }
         return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
-            + Names.nodes("node", assessment.nodes()) + " again.")
+            + nodes.name(assessment.nodes()) + " again.")
             .because("The calls in the other direction get through, and that is enough to follow the metadata log.");
     }
 
-    private static Assessment assess(Pattern pattern, List<Incident> incidents) {
+    private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {
         List<Absence> absences = incidents.stream().flatMap(incident -> incident.absences().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
         boolean together = absences.stream().map(Absence::node).distinct().count() > 1 && !pattern.nodes().isEmpty();
-        return assess(Urgency.OVER, pattern, absences, together ? incidents.size() : absences.size(),
+        return assess(nodes, Urgency.OVER, pattern, absences, together ? incidents.size() : absences.size(),
             new Assessment.Joined(List.copyOf(incidents)));
     }
 
-    private static Assessment assess(Urgency urgency, Pattern pattern, List<Absence> absences, int times, Object rootCause) {
-        String who = pattern.nodes().isEmpty() ? "the active controller" : Names.nodes("node", pattern.nodes());
-        String summary = absences.size() == 1 && pattern.nodes().isEmpty() ? once(pattern, absences.get(0))
-            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ": " + list(pattern, absences) + ".";
+    private static Assessment assess(Nodes nodes, Urgency urgency, Pattern pattern, List<Absence> absences, int times,
+        Object rootCause) {
+        String who = pattern.nodes().isEmpty() ? "the active controller" : nodes.name(pattern.nodes());
+        boolean once = absences.size() == 1 && pattern.nodes().isEmpty();
+        String summary = once ? once(nodes, pattern, absences.get(0))
+            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ".";
         Blame blame = Blame.of(absences);
         Assessment assessment = Assessment.of(urgency, rootCause, English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
+            .because(once ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 ? List.of()
                 : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
         return pattern.nodes().isEmpty()
             ? assessment.because((times == 1 ? "The" : "Each time, the") + " quorum elected another leader.") : assessment;
     }
 
-    private static String once(Pattern pattern, Absence absence) {
+    private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
-        return "node " + absence.node() + " " + verb(pattern) + length + " at " + TimeWords.second(absence.from())
+        return nodes.name(List.of(absence.node())) + " " + verb(pattern) + length + " at " + TimeWords.second(absence.from())
             + ", while it was the active controller.";
     }
 
@@ -135,16 +139,16 @@ final class RepeatedTrouble {
         return ", for " + longest + (known.length > 1 ? " each" : "");
     }
 
-    private static String list(Pattern pattern, List<Absence> absences) {
+    private static String list(Nodes nodes, Pattern pattern, List<Absence> absences) {
         boolean ofOneNode = absences.stream().allMatch(absence -> pattern.nodes().equals(List.of(absence.node())));
         long first = absences.get(0).from();
         List<String> items = new ArrayList<>();
         for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
             String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
-            items.add((ofOneNode ? "" : "node " + absence.node() + " ") + "at " + time);
+            items.add((ofOneNode ? "" : "to " + nodes.name(List.of(absence.node())) + " ") + "at " + time);
         }
         if (absences.size() > LISTED) {
-            items.add(absences.size() - LISTED + " more");
+            items.add(Names.count(absences.size() - (long) LISTED, "more time"));
         }
         return English.and(items);
     }

@@ -8,6 +8,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
@@ -83,33 +84,45 @@ final class UncleanElections {
         return elections.stream().map(election -> election.partition().orElseThrow().name()).distinct().toList();
     }
 
-    private String election(List<Episode> elections) {
+    private String which(List<Episode> elections) {
         List<String> partitions = partitions(elections);
-        String which = partitions.size() == 1 ? "partition " + partitions.get(0) : Names.count(partitions.size(), "partition")
+        return partitions.size() == 1 ? "partition " + partitions.get(0) : Names.count(partitions.size(), "partition")
             + " (" + Names.topics(Reach.of(elections, incident.until())) + ")";
-        return which + " had an unclean leader election at " + TimeWords.second(elections.get(0).from().timestamp());
+    }
+
+    private static String unclean(List<Episode> elections) {
+        return "an unclean leader election at " + TimeWords.second(elections.get(0).from().timestamp());
+    }
+
+    private String election(List<Episode> elections) {
+        return which(elections) + " had " + unclean(elections);
     }
 
     private Assessment assess(Urgency urgency, List<Episode> elections) {
         List<String> partitions = partitions(elections);
         long time = elections.get(0).from().timestamp();
         String cost = analysis.replicas().areExamined() ? LossWords.of(elections.stream().map(analysis.replicas()::loss).toList())
-            : "how many messages were lost is unknown without the partition folders";
-        String election = election(elections);
-        String summary = IncidentWords.sentence(election + ": " + cost);
+            : "only the partition folders can show how many messages were lost";
         if (urgency == Urgency.OVER) {
-            return Assessment.of(urgency, incident, summary).as(Assessment.Role.CONSEQUENCE).affecting(partitions);
+            return Assessment.of(urgency, incident, IncidentWords.sentence(election(elections) + ", but " + cost))
+                .as(Assessment.Role.CONSEQUENCE).affecting(partitions);
         }
+        Nodes nodes = Nodes.of(analysis);
+        List<Integer> leaders = elections.stream().map(Episode::node).distinct().sorted().toList();
         List<Integer> unsaved = elections.stream().flatMap(one -> unsaved(one).stream()).distinct().sorted().toList();
-        Assessment assessment = Assessment.of(urgency, new Assessment.PartOf(incident, urgency), summary).at(time)
-            .affecting(partitions).about(elections.stream().map(Episode::node).distinct().sorted().toList())
-            .because("Before that, " + IncidentWords.trigger(incident) + ".");
-        if (unsaved.isEmpty()) {
-            return assessment;
+        String summary = IncidentWords.sentence(which(elections)
+            + (urgency == Urgency.LOST ? " lost committed messages in " : " may have lost messages in ") + unclean(elections));
+        String why = IncidentWords.sentence(cost);
+        if (urgency == Urgency.ACT_NOW) {
+            summary = "Do not start " + nodes.name(unsaved) + " yet: a start discards the messages that an unclean leader lacks.";
+            why = IncidentWords.sentence(election(elections));
         }
-        String warning = "Do not start " + Names.nodes("broker", unsaved) + " yet: " + election
-            + ", and a start discards the messages that the new leader lacks.";
-        return assessment.saying(urgency == Urgency.ACT_NOW ? warning : summary).needs(List.of(Action.keepDown(unsaved),
+        Assessment assessment = Assessment.of(urgency, new Assessment.PartOf(incident, urgency), summary).at(time)
+            .affecting(partitions).about(leaders).because(why)
+            .because(IncidentWords.beforeElections(incident, nodes::name)
+                .orElse("Kafka elected " + nodes.name(leaders) + ", which" + Names.verb(leaders.size(), "was", "were")
+                    + " not in sync."));
+        return unsaved.isEmpty() ? assessment : assessment.needs(List.of(Action.keepDown(unsaved),
             Action.of(Action.Type.SAVE, unsaved, "Copy the whole log directories. `kraft-audit partitions` counts the lost "
                 + "messages in such a copy.")));
     }

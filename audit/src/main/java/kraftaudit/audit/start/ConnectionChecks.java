@@ -106,7 +106,7 @@ final class ConnectionChecks {
         Optional<String> mechanism = node.text(CONTROLLER_MECHANISM).filter(any -> usesSasl(protocol));
         if (node.given().isController() && quorum.voters().size() > 1 && mechanism.orElse("").startsWith("SCRAM")) {
             addOfQuorum(node, "the controllers cannot elect a leader, because they log in to each other with " + mechanism.get()
-                + ", and can read its credentials only once they have one", "Use PLAIN, GSSAPI or TLS certificates on the "
+                + ", and cannot read those credentials without a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
                 + "controller listener of all nodes (" + CONTROLLER_MECHANISM + "), and restart.");
             return;
         }
@@ -212,14 +212,17 @@ final class ConnectionChecks {
         Optional<Change> removal = analysis.journal().changes().stream().filter(change -> change.entity().kind() == Kind.USER)
             .filter(change -> !change.at().checkpoint() && mechanisms.stream().anyMatch(change::has))
             .reduce((earlier, later) -> later);
-        String removed = removal.map(change -> "; the credential of " + change.entity().name() + " was removed at "
-            + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")").orElse("");
+        Optional<String> removed = removal.map(change -> "the credential of " + change.entity().name() + " was removed at "
+            + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")");
         String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
-            + "=[password=...], through a listener that does not need it; add one for that time if there is none."
+            + "=[password=...], through a listener that needs no such login. If there is none, add one temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
-        List<String> later = removal.isEmpty() ? List.of() : List.of("Connections that were open work until they are closed.");
-        return Problem.ofNodes(RULE, effect, List.of(node.id()), what + removed, Action.of(Type.FOLLOW_UP, create))
-            .assessed(one -> one.blaming(new Blame(CauseKind.CREDENTIAL, List.of())).because(later)
+        List<String> later = removed.stream().map(IncidentWords::sentence)
+            .map(sentence -> sentence + " Connections that were already open keep working until they are closed.").toList();
+        return Problem.ofNodes(RULE, effect, List.of(node.id()), what + removed.map(clause -> "; " + clause).orElse(""),
+            Action.of(Type.FOLLOW_UP, create))
+            .assessed(one -> one.saying(IncidentWords.sentence(what))
+                .blaming(new Blame(CauseKind.CREDENTIAL, List.of())).because(later)
                 .at(removal.map(change -> change.at().timestamp()).orElse(-1L)));
     }
 

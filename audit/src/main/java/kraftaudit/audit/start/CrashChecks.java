@@ -165,10 +165,10 @@ final class CrashChecks {
         List<Integer> crashed = crashed(down);
         if (!crashed.isEmpty()) {
             boolean sure = crashed.stream().allMatch(id -> nodes.liveness(id).isKnownDown());
-            String stopped = sure ? " stopped" : Names.verb(crashed.size(), "seems", "seem") + " to have stopped";
+            String stopped = sure ? " stopped" : " may have stopped";
             causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at "
                 + TimeWords.second(analysis.last().timestamp()) + " without shutting down, as in a power loss")
-                + " Kafka does not sync topic data to disk, so the last seconds can be gone from every replica without a sign.");
+                + " Kafka does not sync topic data to disk, so every replica may have silently lost its newest messages.");
         }
         List<Integer> older = down.stream().filter(id -> nodes.liveness(id) == Liveness.OLDER_DISK).toList();
         if (!older.isEmpty()) {
@@ -190,16 +190,16 @@ final class CrashChecks {
     private String example() {
         Loss worst = Collections.max(stakes.avoidable(), Comparator.comparingLong(this::committedBeyond));
         Optional<Replica> leader = served(worst, worst.leader());
-        String onLeader = " on broker " + worst.leader();
+        String onLeader = " on " + nodes.name(List.of(worst.leader()));
         if (leader.isEmpty()) {
             return worst.partition() + " has no folder" + onLeader;
         } else if (worst.records().first() < leader.get().log().end()) {
             return worst.partition() + " lacks " + OffsetWords.of(worst.records()) + onLeader;
         } else if (committedBeyond(worst) == 0) {
-            return worst.partition() + " is shorter" + onLeader + " than on broker " + worst.broker();
+            return worst.partition() + " is shorter" + onLeader + " than on " + nodes.name(List.of(worst.broker()));
         }
-        return worst.partition() + " ends at " + leader.get().log().end() + onLeader + ", but "
-            + served(worst, worst.broker()).orElseThrow().committedEnd() + " was committed";
+        return worst.partition() + " ends at offset " + leader.get().log().end() + onLeader + ", but was committed up to "
+            + served(worst, worst.broker()).orElseThrow().committedEnd();
     }
 
     /** Where a broker that may have lost messages can lead, a log that was not examined gives no all-clear. */

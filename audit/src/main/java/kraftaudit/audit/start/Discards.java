@@ -3,14 +3,17 @@ package kraftaudit.audit.start;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Loss;
 import kraftaudit.replay.crash.Offsets;
@@ -19,6 +22,7 @@ import kraftaudit.replay.crash.Offsets;
 final class Discards {
     private final RestartModel model;
     private final boolean wasRepaired;
+    private final Nodes nodes;
 
     /** Why a broker would give messages up. */
     private enum Reason { OTHER_BRANCH, HOLE, GAP, BEHIND_GAP, UNUSED_FOLDER, END_UNKNOWN }
@@ -26,14 +30,16 @@ final class Discards {
     private record Group(int broker, Reason reason) {
     }
 
-    private Discards(RestartModel model, boolean wasRepaired) {
+    private Discards(Nodes nodes, RestartModel model, boolean wasRepaired) {
+        this.nodes = nodes;
         this.model = model;
         this.wasRepaired = wasRepaired;
     }
 
     /** One problem for each broker and reason. */
     static List<Problem> of(Analysis analysis, RestartModel model, List<Loss> losses) {
-        Discards discards = new Discards(model, !losses.isEmpty() && EarlierRepairs.marks(analysis).findAny().isPresent());
+        Discards discards = new Discards(Nodes.of(analysis), model,
+            !losses.isEmpty() && EarlierRepairs.marks(analysis).findAny().isPresent());
         Map<Group, List<Loss>> groups = losses.stream().collect(Collectors.groupingBy(
             loss -> new Group(loss.broker(), discards.reason(loss)),
             () -> new TreeMap<>(Comparator.comparing(Group::reason).thenComparingInt(Group::broker)), Collectors.toList()));
@@ -76,17 +82,31 @@ final class Discards {
                 .map(Replica.Discard::losesCommitted).orElse(true));
         String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
-        String why = "These messages have to be saved from broker " + node.id() + ": " + OffsetWords.some(offsets) + ".";
+        String name = nodes.name(List.of(node.id()));
+        String why = (reason == Reason.OTHER_BRANCH ? "The new leader lacks these messages, so they" : "These messages")
+            + " have to be saved from " + name + ": " + OffsetWords.some(offsets) + ".";
         if (reason == Reason.GAP) {
-            why = "Broker " + node.id() + " lacks " + OffsetWords.some(offsets)
-                + ". Consumers would miss those whenever it leads.";
+            why = IncidentWords.sentence(name + " lacks " + OffsetWords.some(offsets))
+                + " Consumers would miss those whenever it leads.";
         } else if (wasRepaired) {
             why += " The folder OLD of the earlier repair may have them already. Saving them again does no harm.";
         }
+        if (reason == Reason.UNUSED_FOLDER) {
+            why += " They are in " + Names.some(folders.stream().map(Replica::place)) + ".";
+        }
         List<String> reasons = Stream.concat(Stream.of(why), OffsetWords.meaning(offsets.keySet()).stream()).toList();
-        String summary = "Do not start broker " + node.id() + ": " + what + ".";
+        String summary = "Do not start " + name + ": " + headline(reason, folders).orElse(what) + ".";
         return Problem.of(rule, committed ? Effect.LOSES : Effect.ENDANGERS, node, what + " (" + OffsetWords.all(offsets) + ")",
             CrashChecks.FOLLOW_THE_PLAN).affecting(folders).assessed(assessment -> assessment.saying(summary).because(reasons));
+    }
+
+    /** Shorter words, where those of the finding are too long for a headline. */
+    private static Optional<String> headline(Reason reason, List<Replica> folders) {
+        return switch (reason) {
+            case OTHER_BRANCH -> Optional.of("it would discard " + count(folders) + " of " + BrokerRows.names(folders));
+            case UNUSED_FOLDER -> Optional.of("it may delete the only copy of some messages of " + BrokerRows.names(folders));
+            case HOLE, GAP, BEHIND_GAP, END_UNKNOWN -> Optional.empty();
+        };
     }
 
     /** The messages are counted where the leader is certain and the batch headers are here. */

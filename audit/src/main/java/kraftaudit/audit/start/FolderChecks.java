@@ -53,7 +53,8 @@ final class FolderChecks {
             found.add(Problem.of("N04", Effect.REFUSES, node, Problem.some(misnamed.stream().map(Replica::place))
                 + Names.verb(misnamed.size(), "is", "are") + " not named like a partition",
                 DiskCommands.forEach(Action.Type.REPAIR_FILES, node, misnamed,
-                    "Move other folders out of the log directory", (commands, one) -> commands.moveOut(one.folderName()))));
+                    "Move every folder that is not a partition out of the log directory",
+                    (commands, one) -> commands.moveOut(one.folderName()))));
         }
         List<Replica> worse = rows.where(one -> one.why() == Why.TWICE && one != better(one));
         if (!worse.isEmpty()) {

@@ -14,6 +14,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
@@ -22,7 +23,6 @@ import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.LossWords;
-import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.ReplicaLog;
@@ -117,32 +117,40 @@ final class MessageChecks {
         boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
         add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, "its copy holds " + count(cut) + " of " + BrokerRows.names(cut)
             + " that the leader lacks", Action.of(Type.FOLLOW_UP,
-            "Keep this copy: the broker itself has probably discarded them."));
+            "Keep this copy: the broker itself may have discarded them already."));
     }
 
     private void setsAside() {
         Map<Why, List<Replica>> byCause = rows.where(MessageChecks::leadsBadly).stream().flatMap(one -> spare(one).stream())
             .collect(Collectors.groupingBy(Replica::why, TreeMap::new, Collectors.toList()));
-        byCause.forEach((why, spare) -> add("N05", Effect.LOSES, spare, BrokerRows.names(spare) + " would start empty and lose "
-            + count(spare) + ", because " + Problem.some(spare.stream().map(Replica::place)) + switch (why) {
-                case NO_TOPIC_ID -> Names.verb(spare.size(), "lacks", "lack") + " partition.metadata and would be set aside";
-                case MARKED_DELETED -> " would be deleted";
-                default -> Names.verb(spare.size(), "has a name", "have names") + " that Kafka does not use";
-            }, DiskCommands.forEach(Type.REPAIR_FILES, node, spare,
-                why == Why.NO_TOPIC_ID ? "Unless the folder is left from an earlier topic of "
-                + "that name, write partition.metadata with the id from the log (" + Problem.some(spare.stream()
-                    .map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString())) + ")"
-                : "Give each folder its name back. The script moves the old indexes aside, because they could make retention "
-                    + "delete the messages",
-                this::takeBack)));
+        byCause.forEach(this::startsEmpty);
         Set<Replica> told = Collections.newSetFromMap(new IdentityHashMap<>());
         byCause.values().forEach(told::addAll);
         List<Replica> rest = rows.where(one -> (one.why() == Why.NO_TOPIC_ID || one.why() == Why.WRONG_NAME
             || one.why() == Why.UNKNOWN_PARTITION) && one.log().hasRecords() && !told.contains(one));
-        add("N05", Effect.AT_RISK, rest, "its next start leaves " + Problem.some(rest.stream().map(Replica::place))
+        add("N05", Effect.AT_RISK, rest, "the next start leaves " + Problem.some(rest.stream().map(Replica::place))
             + " unused, because the name or the topic id is wrong",
-            Action.of(Type.CHECK, "Kafka fetches its partitions again from their leaders. Check that another replica leads, and "
-                + "that the disk has room for both. " + StrayFolders.of(analysis, node.id()).advice()));
+            Action.of(Type.CHECK, "Check that another replica leads these partitions, and that the disk has room for a second "
+                + "copy of them. Kafka fetches them again from their leaders. " + StrayFolders.of(analysis, node.id()).advice()));
+    }
+
+    private void startsEmpty(Why why, List<Replica> spare) {
+        String loss = BrokerRows.names(spare) + " would start empty and lose " + count(spare);
+        String places = Problem.some(spare.stream().map(Replica::place));
+        String cause = switch (why) {
+            case NO_TOPIC_ID -> "Kafka would set aside " + places + ", where partition.metadata is missing";
+            case MARKED_DELETED -> "Kafka would delete " + places;
+            default -> "Kafka does not use " + (spare.size() == 1 ? "a folder" : "folders") + " named like " + places;
+        };
+        String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
+            + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
+            + "), unless the folder is left from an earlier topic of that name"
+            : "Give each folder its name back. The script moves the old indexes aside, because they could make retention "
+                + "delete the messages";
+        String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
+        found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
+            DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)
+            .assessed(assessment -> assessment.saying(summary).because(cause + ".")));
     }
 
     private Optional<ReplicaLog> log(Replica replica) {
@@ -212,8 +220,9 @@ final class MessageChecks {
         List<Replica> left = rows.where(one -> one.why() == Why.NOT_IN_LOG_DIRS && one.log().hasRecords()
             && rows.outlook(one).replicas().stream()
                 .noneMatch(other -> other.isServed() && other.log().end() >= one.log().end()));
-        add("N05", Effect.AT_RISK, left, "it does not serve the messages in " + Problem.some(left.stream().map(Replica::place))
-            + ", because that directory is not in log.dirs and it has begun " + BrokerRows.names(left) + " again elsewhere",
+        add("N05", Effect.AT_RISK, left, "the messages in " + Problem.some(left.stream().map(Replica::place))
+            + " are not served, because that directory is not in log.dirs and Kafka has created " + BrokerRows.names(left)
+            + " again elsewhere",
             Action.of(Type.FOLLOW_UP, "Keep that directory. To serve its messages again, stop the broker, move the newer folder "
                 + "out of its log directory, add the old directory to log.dirs, and repeat the audit before the start. With both "
                 + "folders in log.dirs, Kafka does not start."));
@@ -235,10 +244,11 @@ final class MessageChecks {
     private void aheadOfMetadata() {
         List<Replica> ahead = rows.where(one -> analysis.recovery().isEmpty() && one.isServed() && isAheadOfMetadata(one));
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        add("N05", Effect.BROKEN, ahead, "it has messages with a later leader epoch than the metadata knows in "
-            + BrokerRows.names(ahead) + ", so those replicas cannot come back into sync",
-            Action.of(Type.FOLLOW_UP, "The metadata is older than the partitions. Stop all nodes and copy them again; a recovery "
-                + "from those copies raises the leader epochs.").tool("recover", "--voters " + voters + " --plan"));
+        add("N05", Effect.BROKEN, ahead, BrokerRows.names(ahead) + " cannot come back into sync, because the disk has a later "
+            + "leader epoch than the metadata",
+            Action.of(Type.FOLLOW_UP, "Recover the quorum from new copies, taken while all nodes are stopped. That raises the "
+                + "leader epochs, which are behind because the metadata is older than the partitions.")
+                .tool("recover", "--voters " + voters + " --plan"));
     }
 
     private boolean isAheadOfMetadata(Replica replica) {
@@ -257,10 +267,9 @@ final class MessageChecks {
         List<Replica> empty = rows.where(one -> one.why() == Why.IN_USE && one.log().exact() && one.log().end() == 0
             && rows.outlook(one).partition().filter(offline::contains).isPresent()
             && rows.outlook(one).candidates().equals(List.of(node.id())));
-        add("N06", Effect.ENDANGERS, empty, "it registered without the log directory that holds the only replica in sync of "
-            + BrokerRows.names(empty) + ", and would lead with an empty folder", DiskCommands.forEach(Type.REPAIR_FILES, node,
-            empty, "Put that "
-                + "directory back into log.dirs, and move the empty folder away",
+        add("N06", Effect.ENDANGERS, empty, "it would lead " + BrokerRows.names(empty) + " with an empty folder, because the "
+            + "log directory with the only replica in sync is missing", DiskCommands.forEach(Type.REPAIR_FILES, node, empty,
+            "Put the missing directory back into log.dirs, and move the empty folder away",
             (to, one) -> to.moveEmptyOut(one.folderName())));
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
@@ -21,11 +22,14 @@ import kraftaudit.replay.state.Origin;
 
 /** N07: messages on disk whose topics the metadata never had. */
 final class MetadataChecks {
-    private static final Action KEEP = Action.of(Type.HOLD, "Start no broker that is down, and do not create the topics again. "
-        + "Keep the folders, also those named *-stray: they hold the messages. Look for the old __cluster_metadata-0 on any "
-        + "broker, controller or backup, and give it to `kraft-audit recover --plan`. Without an old log the topics cannot "
-        + "come back as they were, but kafka-dump-log.sh --print-data-log reads the messages, so that they can be produced "
-        + "again. In that case, move those folders out of the log directories and repeat the audit.");
+    private static final Action[] KEEP = {
+        Action.of(Type.HOLD, "Start no broker that is down, and do not create the topics again. The partition folders hold the "
+            + "messages, so keep them, also those named *-stray."),
+        Action.of(Type.CHECK, "Look for the old __cluster_metadata-0, and also on the other nodes and in backups. With it, "
+            + "`kraft-audit recover --plan` shows how to bring the topics back."),
+        Action.of(Type.CHECK, "Only if there is no old log, move those folders out of the log directories and repeat the audit. "
+            + "The topics then cannot come back as they were, but you can read their messages with kafka-dump-log.sh "
+            + "--print-data-log and produce them again.")};
 
     private MetadataChecks() {
     }
@@ -59,7 +63,7 @@ final class MetadataChecks {
                 "If those topics were deleted, nothing is wrong. " + (coming ? strays : StrayFolders.RENAMED).advice())));
         }
         boolean most = unknown.size() * 2 > held.size();
-        String cause = "the metadata does not have their topic ids";
+        String cause = "the metadata does not have " + (unknown.size() == 1 ? "that topic id" : "those topic ids");
         Effect effect = coming ? Effect.ENDANGERS : Effect.AT_RISK;
         if (most && birth.isPresent()) {
             cause = "the controller was formatted again (its log begins at " + TimeWords.second(birth.get().timestamp())
@@ -70,11 +74,13 @@ final class MetadataChecks {
         Set<String> today = analysis.replicas().outlooks().stream().filter(outlook -> outlook.partition().isPresent())
             .map(Outlook::name).collect(Collectors.toSet());
         boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
-        Action action = namesakes ? save(node, unknown, "whose topic ids the metadata does not have") : KEEP;
-        Problem problem = Problem.of("N07", effect, node, folders + ", because " + cause, action).affecting(unknown);
-        String summary = IncidentWords.sentence(cause + ": broker " + node.id() + " has renamed "
+        Action[] fix = namesakes ? new Action[] {save(node, unknown, "whose topic ids the metadata does not have")} : KEEP;
+        Problem problem = Problem.of("N07", effect, node, folders + ", because " + cause, fix).affecting(unknown);
+        String name = Nodes.of(analysis).name(List.of(node.id()));
+        String summary = coming ? "Do not start " + name + ": " + folders + "." : IncidentWords.sentence(name + " has renamed "
             + Names.count(unknown.size(), "partition folder") + " with messages to *-stray");
-        return Optional.of(coming ? problem : problem.assessed(one -> one.saying(summary)));
+        String why = IncidentWords.sentence(cause);
+        return Optional.of(problem.assessed(one -> one.saying(summary).because(why)));
     }
 
     private static Action save(BrokerCopy node, List<Replica> folders, String which) {
@@ -103,8 +109,7 @@ final class MetadataChecks {
             || node.node().settings().filter(one -> !one.isController()).isPresent() && analysis.nodes().size() == 1
             || analysis.neighbours().stream().anyMatch(other -> other.last().offset() >= 0);
         return mayBeElsewhere ? Optional.empty()
-            : Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "the metadata log is gone "
-            + "or was not copied, and with a new one the broker would "
-                + StrayFolders.of(analysis, node.id()).fateOf(withMessages(held)), KEEP).affecting(held));
+            : Optional.of(Problem.of("N07", Effect.ENDANGERS, node, "without its metadata log, which is gone or was not "
+                + "copied, it would " + StrayFolders.of(analysis, node.id()).fateOf(withMessages(held)), KEEP).affecting(held));
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
@@ -223,10 +224,15 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
 
     /** A problem with its node, as a clause: {@code do not start broker 13: it would ...}. */
     public String words(Problem problem) {
+        return words(problem, NodeStart::name);
+    }
+
+    /** @param names says what to call the node */
+    String words(Problem problem, Function<NodeStart, String> names) {
         if (problem.node() < 0 && !problem.effect().forbidsStart() && problem.effect() != Effect.REFUSES) {
             return problem.what();
         }
-        String node = nodes.stream().filter(one -> one.id() >= 0 && one.id() == problem.node()).map(NodeStart::name).findFirst()
+        String node = nodes.stream().filter(one -> one.id() >= 0 && one.id() == problem.node()).map(names).findFirst()
             .orElse("the node of " + problem.where().copy());
         return (problem.effect().forbidsStart() ? "do not start " + node : problem.effect() == Effect.REFUSES
             ? node + " refuses to start" : node) + ": " + problem.what();

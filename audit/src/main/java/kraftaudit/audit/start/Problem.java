@@ -124,7 +124,7 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
 
     /** A refusal by a node that is running, and that can stay so until it is fixed. */
     Problem atNextRestart() {
-        String summary = IncidentWords.sentence("node " + node + " seems to be running, but refuses to start again: " + what);
+        String summary = IncidentWords.sentence("node " + node + " may still be running, but cannot restart: " + what);
         return assessed(down -> Assessment.of(Urgency.AT_RISK, rule + " " + Urgency.AT_RISK, summary).about(down.nodes())
             .because("If its files have not changed since its start, they are not the ones that it runs with.")
             .needs(down.actions()));

@@ -11,6 +11,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.words.IncidentWords;
@@ -93,8 +94,9 @@ public final class StartRules {
 
     private static List<Assessment> assess(Analysis analysis, NextStart start, Problem problem) {
         boolean waits = problem.effect() == Problem.Effect.REFUSES && analysis.replicas().liveness(problem.node()).isKnownDown();
+        String words = start.words(problem, node -> Nodes.of(analysis).name(List.of(node.id())));
         return problem.assessment().stream()
-            .map(one -> one.summary().isEmpty() ? one.saying(IncidentWords.sentence(start.words(problem))) : one)
+            .map(one -> one.summary().isEmpty() ? one.saying(IncidentWords.sentence(words)) : one)
             .map(one -> waits ? one.needs(Action.start(List.of(problem.node()))) : one).toList();
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.LogEvent;
@@ -22,15 +23,24 @@ public final class AbsenceWords {
 
     /** Whether there is more to say about it than the records of the metadata log do. */
     static boolean isExplained(Absence absence) {
-        return predicate(absence).isPresent();
+        return predicate(absence, Naming.BY_ROLE).isPresent();
     }
 
     /** A clause for each cause, in the order in which they first occur. */
     public static List<String> clauses(List<Absence> absences) {
+        return clauses(absences, Naming.BY_ROLE);
+    }
+
+    /** @param names says what to call some nodes */
+    public static List<String> clauses(List<Absence> absences, Function<List<Integer>, String> names) {
+        return clauses(absences, Naming.always(names));
+    }
+
+    static List<String> clauses(List<Absence> absences, Naming naming) {
         Map<String, List<Absence>> alike = new LinkedHashMap<>();
-        absences.forEach(absence -> predicate(absence)
+        absences.forEach(absence -> predicate(absence, naming)
             .ifPresent(words -> alike.computeIfAbsent(words, key -> new ArrayList<>()).add(absence)));
-        return alike.entrySet().stream().map(same -> clause(same.getValue(), same.getKey())).toList();
+        return alike.entrySet().stream().map(same -> clause(same.getValue(), same.getKey(), naming)).toList();
     }
 
     /** A sentence on how we know the cause, unless a line of the text log states it. */
@@ -66,11 +76,16 @@ public final class AbsenceWords {
 
     /** A sentence on what happened to the disk of a node, if its files are not those that it left. */
     public static Optional<String> disk(NodeHistory node) {
+        return disk(node, ids -> Names.nodes("node", ids));
+    }
+
+    /** @param names says what to call some nodes */
+    public static Optional<String> disk(NodeHistory node, Function<List<Integer>, String> names) {
+        String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
-            case DISK_REPLACED -> Optional.of("Node " + node.id() + " has a new, empty disk.");
-            case DISK_RESTORED -> Optional.of("The log directory of node " + node.id()
-                + " is older than its last process, so its "
-                + "disk was restored from a snapshot, unless the copy is old.");
+            case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " has a new, empty disk"));
+            case DISK_RESTORED -> Optional.of("The log directory of " + name + " is older than its last process. Either "
+                + "its disk was restored from a snapshot, or the copy is old.");
             default -> Optional.empty();
         };
     }
@@ -87,13 +102,13 @@ public final class AbsenceWords {
         };
     }
 
-    private static String clause(List<Absence> same, String predicate) {
+    private static String clause(List<Absence> same, String predicate, Naming naming) {
         List<Integer> ids = same.stream().map(Absence::node).distinct().sorted().toList();
         String verb = ids.size() == 1 ? predicate : predicate.replace("was ", "were ").replace("while it led", "while they led");
-        return Names.nodes("node", ids) + " " + verb;
+        return naming.of("node", ids) + " " + verb;
     }
 
-    private static Optional<String> predicate(Absence absence) {
+    private static Optional<String> predicate(Absence absence, Naming naming) {
         if (absence.cause() == CauseKind.KILLED) {
             return Optional.of("was killed");
         }
@@ -108,7 +123,7 @@ public final class AbsenceWords {
             return Optional.of("was shut down and came back with an older copy of the disk");
         }
         if (absence.culprit() != absence.node()) {
-            return Optional.of("could not reach the active controller, node " + absence.culprit());
+            return Optional.of("could not reach the quorum's leader (" + naming.of("node", List.of(absence.culprit())) + ")");
         }
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");

@@ -15,21 +15,25 @@ public final class CauseWords {
 
     /** A clause. */
     public static String of(Cause cause) {
-        return of(cause.type(), cause.node() < 0 ? List.of() : List.of(cause.node()));
+        return of(cause.type(), cause.node() < 0 ? List.of() : List.of(cause.node()), Naming.BY_ROLE);
     }
 
     /** A clause for each type, in the order in which the types first occur. */
     public static List<String> of(Stream<Cause> causes) {
+        return of(causes, Naming.BY_ROLE);
+    }
+
+    static List<String> of(Stream<Cause> causes, Naming naming) {
         Map<Cause.Type, Set<Integer>> nodes = new LinkedHashMap<>();
         causes.forEach(cause -> nodes.computeIfAbsent(cause.type(), type -> new TreeSet<>()).add(cause.node()));
         return nodes.entrySet().stream().map(same -> of(same.getKey(), same.getValue().stream().filter(node -> node >= 0)
-            .toList())).toList();
+            .toList(), naming)).toList();
     }
 
-    private static String of(Cause.Type type, List<Integer> ids) {
-        String brokers = ids.isEmpty() ? "a broker" : Names.nodes("broker", ids);
+    private static String of(Cause.Type type, List<Integer> ids, Naming naming) {
+        String brokers = ids.isEmpty() ? "a broker" : naming.of("broker", ids);
         String were = brokers + (ids.size() > 1 ? " were" : " was");
-        String controllers = ids.isEmpty() ? "a controller" : Names.nodes("controller", ids);
+        String controllers = ids.isEmpty() ? "a controller" : naming.of("controller", ids);
         return switch (type) {
             case BEFORE_LOG -> ids.isEmpty() ? "the cause is in records that no copy holds" : were
                 + " down before the records that are here";

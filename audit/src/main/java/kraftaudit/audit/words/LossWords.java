@@ -24,7 +24,7 @@ public final class LossWords {
         if (!dropped.isEmpty() && losses.stream().allMatch(loss -> loss.atLeast() == 0 && loss.atMost().isEmpty())) {
             return "the text logs show that committed messages were lost: " + Names.some(dropped.stream());
         }
-        return replicas.areExamined() ? of(losses) : "how many messages were lost is unknown without the partition folders";
+        return replicas.areExamined() ? of(losses) : "only the partition folders can show how many messages were lost";
     }
 
     /** Such as {@code orders-3 offsets 248 to 327}, for each truncation that dropped committed offsets. */
@@ -55,17 +55,19 @@ public final class LossWords {
         }
         return open.stream().allMatch(loss -> loss.evidence() == MessageLoss.Evidence.OVERWRITTEN)
             ? "the files no longer tell whether messages were lost, since the former leader now follows the new one"
-            : "how many messages were lost is unknown without the segments of the former and the new leader";
+            : "only the segments of the former and the new leader can show how many messages were lost";
     }
 
-    /** Such as {@code at least 34 and at most 48 committed messages}. */
+    /** Such as {@code between 34 and 48 committed messages}. */
     public static String count(long least, OptionalLong most) {
         String messages = Names.count(most.orElse(least), "committed message");
         if (most.isEmpty()) {
             return least == 0 ? "an unknown number of committed messages" : "at least " + messages;
         }
-        return least == most.getAsLong() ? messages : (least == 0 ? "" : "at least " + Names.number(least) + " and ") + "at most "
-            + messages;
+        if (least == most.getAsLong()) {
+            return messages;
+        }
+        return (least == 0 ? "at most " : "between " + Names.number(least) + " and ") + messages;
     }
 
     /** The offsets, how many messages they are, and their times. */

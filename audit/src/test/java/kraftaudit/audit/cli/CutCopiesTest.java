@@ -55,7 +55,7 @@ class CutCopiesTest {
     private void assertMayLose(String voters) {
         String output = elsewhere.resolve("recovered").toString();
         Ran plan = Ran.run("recover", "--voters", voters, "--output", output, folder.toString());
-        assertTrue(plan.flat().contains("PERHAPS LOST: "), plan.out());
+        assertTrue(plan.flat().contains("MAY BE LOST: "), plan.out());
         assertNotEquals(0, plan.code(), "without --accept-loss");
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -159,7 +160,7 @@ public final class LogWords {
             return withType(stated);
         }
         LogEvent before = ending.before().get();
-        return before.is("LOG_DIR_ERROR") && before.reason().isPresent() ? withType(before) + ", so " + cause(stated)
+        return isOfLogDirectory(before) ? withType(before) + ", so " + cause(stated)
             : cause(stated) + "; before that: " + cause(before);
     }
 
@@ -169,67 +170,94 @@ public final class LogWords {
             .map(type -> " (" + type + ")").orElse("");
     }
 
-    /** One sentence without its full stop, in lower case. */
+    /** The sentences of {@link #story} as one text, which begins in lower case and lacks its last full stop. */
     public static String trouble(LogTrouble trouble) {
-        String node = node(trouble.node());
+        List<String> story = story(trouble, node(trouble.node()));
+        return story.get(0) + (story.size() == 1 ? "" : ". " + English.sentences(story.subList(1, story.size())));
+    }
+
+    /**
+     * A headline, and then the details. Each is a sentence in lower case, without its full stop.
+     *
+     * @param node what to call the node
+     */
+    public static List<String> story(LogTrouble trouble, String node) {
         List<LogEvent> events = trouble.events();
         if (trouble.missing().isPresent()) {
-            return node + " " + missing(trouble.missing().get());
+            return missing(trouble.missing().get(), node);
         }
         if (trouble.isRestoredDisk()) {
-            return node + " came back with an older copy of the disk: it had shut down completely"
-                + at(trouble.endings().get(0).at()) + ", but its next start found no sign of that (" + events.get(0).line()
-                + "). A copy of the log directory without its hidden files looks the same";
+            return List.of(node + " came back with an older copy of the disk", "it had shut down completely"
+                + at(trouble.endings().get(0).at()) + ", but its next start found no sign of that (" + events.get(0).line() + ")",
+                "a copy of the log directory without its hidden files looks the same");
         }
         return switch (trouble.kind()) {
-            case DOWN -> node + " " + failures(trouble);
-            case FAILED_EARLIER -> node + " " + failures(trouble) + (isRestarted(trouble) ? ". It has started since" : "");
-            case BLOCKED -> trouble.isCampaign()
-                ? node + " has no quorum leader when its log ends: it stood for election and got no majority" + repeats(events)
-                : node + " is still in trouble when its log ends: " + cause(events.get(0)) + repeats(events);
-            case TAILS_CUT -> node + " " + event(events.get(0)) + at(events.get(0).first())
-                + (events.size() > 1 ? ", and logged " + English.count(events.size() - 1L, "more truncation") : "")
-                + ". Those messages are lost if they were sent with acks=1";
-            case TRUNCATED -> node + " " + truncated(events);
+            case DOWN -> failures(trouble, node);
+            case FAILED_EARLIER -> followed(failures(trouble, node),
+                Optional.of("it has started since").filter(any -> isRestarted(trouble)));
+            case BLOCKED -> followed(trouble.isCampaign()
+                ? List.of(node + " has no quorum leader when its log ends", "it stood for election and got no majority")
+                : List.of(node + " is still in trouble when its log ends: " + cause(events.get(0))), repeats(events));
+            case TAILS_CUT -> List.of(node + " " + event(events.get(0)) + at(events.get(0).first())
+                + (events.size() > 1 ? ", and logged " + English.count(events.size() - 1L, "more truncation") : ""),
+                "those messages are lost if they were sent with acks=1");
+            case TRUNCATED -> truncated(events, node);
             case ONGOING -> events.get(0).is("BROKER_FENCED")
-                ? node + " " + event(events.get(0)) + repeats(events.subList(0, 1)) + ", and has not unfenced it since"
-                : node + " keeps reporting: " + event(LogTrouble.longest(events)) + repeats(events);
-            case UNRECOGNIZED -> node + " logged an error that kraft-audit does not know: " + unknown(events.get(0))
-                + repeats(events.subList(0, 1))
-                + (events.size() > 1 ? ". It logged " + English.count(events.size() - 1L, "other unknown error") : "");
-            case SURVIVED -> (trouble.node().nodeId().isPresent() ? node : "a text log") + " reported: "
-                + event(LogTrouble.longest(events)) + repeats(events) + outcome(trouble);
-            case VANISHED -> node + " ended without logging why, after " + time(last(trouble.endings()).at())
-                + (trouble.endings().size() > 1 ? " and " + times(trouble.endings().size() - 1) + " before" : "")
-                + (trouble.blame().kind() == CauseKind.POWER_LOSS ? ". Its next start found writes missing, as after a power loss"
-                    : ". A kill or a power loss leaves no line");
+                ? followed(List.of(node + " " + event(events.get(0)) + ", and has not unfenced it since"),
+                    repeats(events.subList(0, 1)))
+                : followed(List.of(node + " keeps reporting: " + event(LogTrouble.longest(events))), repeats(events));
+            case UNRECOGNIZED -> followed(followed(List.of(node + " logged an error that kraft-audit does not know: "
+                + unknown(events.get(0))), repeats(events.subList(0, 1))), Optional.of("it also logged "
+                + English.count(events.size() - 1L, "other unknown error")).filter(any -> events.size() > 1));
+            case SURVIVED -> survived(trouble, trouble.node().nodeId().isPresent() ? node : "a text log");
+            case VANISHED -> vanished(trouble, node);
         };
     }
 
-    private static String missing(Missing missing) {
+    private static List<String> followed(List<String> story, Optional<String> next) {
+        return Stream.concat(story.stream(), next.stream()).toList();
+    }
+
+    private static List<String> survived(LogTrouble trouble, String who) {
+        List<LogEvent> events = trouble.events();
+        String headline = who + " reported" + at(events.get(0).first()) + ": " + event(LogTrouble.longest(events));
+        return followed(followed(List.of(headline), repeats(events).filter(any -> count(events) > 1)), outcome(trouble));
+    }
+
+    private static List<String> vanished(LogTrouble trouble, String node) {
+        int count = trouble.endings().size();
+        String time = time(last(trouble.endings()).at());
+        return List.of(node + " ended without logging why" + (count == 1 ? ", after " : " " + times(count) + ", last after ")
+            + time, trouble.blame().kind() == CauseKind.POWER_LOSS ? "its next start found writes missing, as after a power loss"
+                : "a kill or a power loss leaves no line");
+    }
+
+    private static List<String> missing(Missing missing, String node) {
         if (missing instanceof Unanswered silence) {
-            return unanswered(silence);
+            return unanswered(silence, node, ids -> Names.nodes("node", ids));
         }
         if (missing instanceof Missing.ShutDown down) {
-            return "was shut down" + at(down.since()) + down.starting()
+            return List.of(node + " was shut down" + at(down.since()) + down.starting()
                 .map(process -> ", and its log ends during the start at " + time(process.first(), down.since()))
-                .orElse(", and its log shows no successful start since") + ". Other nodes went on running";
+                .orElse(", and its log shows no successful start since"), "other nodes went on running");
         }
-        return "stopped leading the quorum" + at(missing.since()) + ", while the calls to it timed out. Nothing shows that the "
-            + "other nodes can reach it again";
+        return List.of(node + " stopped leading the quorum" + at(missing.since()) + ", while the calls to it timed out",
+            "nothing shows that the other nodes can reach it again");
     }
 
-    /** What follows the name of the node. */
-    public static String unanswered(Unanswered silence) {
-        return "is down or cut off: its text log ends at " + time(silence.since()) + " without a shutdown, and "
-            + Names.nodes("node", silence.callers()) + " cannot reach it since";
+    /** A headline and its reason, as in {@link #story}. */
+    public static List<String> unanswered(Unanswered silence, String node, Function<List<Integer>, String> names) {
+        return List.of(node + " is down or cut off", "its text log ends at " + time(silence.since()) + " without a shutdown, and "
+            + names.apply(silence.callers()) + Names.verb(silence.callers().size(), "has", "have") + " not reached it since");
     }
 
-    private static String truncated(List<LogEvent> events) {
+    private static List<String> truncated(List<LogEvent> events, String node) {
         List<String> partitions = events.stream().flatMap(event -> event.field(Field.PARTITION).stream()).distinct().toList();
-        String which = partitions.size() == 1 ? partitions.get(0) + " below its high watermark"
-            : English.count(partitions.size(), "partition") + " below the high watermark, first";
-        return "truncated " + which + at(events.get(0).first()) + ", and so dropped committed messages";
+        boolean single = partitions.size() == 1;
+        return List.of(node + " dropped committed messages of "
+            + (single ? partitions.get(0) : English.count(partitions.size(), "partition")),
+            "it truncated " + (single ? "that log" : "those logs") + " below the high watermark"
+                + (single || !events.get(0).first().isKnown() ? "" : ", beginning") + at(events.get(0).first()));
     }
 
     /**
@@ -256,15 +284,15 @@ public final class LogWords {
             && process.ready().isPresent());
     }
 
-    private static String outcome(LogTrouble survived) {
-        return survived.ended().map(remedy -> ". That ended when " + switch (remedy) {
+    private static Optional<String> outcome(LogTrouble survived) {
+        return survived.ended().map(remedy -> "that ended when " + switch (remedy) {
             case PEER_STARTED -> "another node was restarted";
             case BROKER_UNFENCED -> "a broker was unfenced";
             case NEW_LEADER -> "the quorum had a new leader";
             case ISR_CHANGED -> "replicas were back in sync";
             case CREDENTIAL_STORED -> "a credential was stored";
             case ADDRESS_CORRECTED -> "it was restarted with another address in controller.quorum.voters";
-        }).orElse(wentOn(survived) ? ". The process kept running" : "");
+        }).or(() -> Optional.of("the process kept running").filter(any -> wentOn(survived)));
     }
 
     private static boolean wentOn(LogTrouble trouble) {
@@ -273,40 +301,56 @@ public final class LogWords {
             && process.last().millis() - reported.millis() > 5000);
     }
 
-    private static String failures(LogTrouble trouble) {
+    private static List<String> failures(LogTrouble trouble, String node) {
         List<Ending> endings = trouble.endings();
+        Ending first = endings.get(0);
         Ending latest = last(endings);
         String verb = latest.kind() == Ending.Kind.HALTED ? "halted" : "failed to start";
         if (endings.size() == 1) {
-            return endingAt(latest);
+            return failure(node + " " + verb + at(latest.at()), latest);
         }
-        Ending first = endings.get(0);
-        LogEvent cause = trouble.cause().orElseThrow();
         if (first.kind() == Ending.Kind.HALTED && latest.kind() == Ending.Kind.FAILED_START) {
             boolean once = endings.size() == 2;
-            String starts = once ? "The next start" : English.count(endings.size() - 1L, "later start");
-            String otherCause = (once ? " too: " : ". The last error was: ") + why(latest);
-            return "halted" + at(first.at()) + ": " + withType(first.cause().orElseThrow()) + ". " + starts + " failed"
-                + (why(latest).equals(why(first)) ? " the same way" : otherCause);
+            String starts = once ? "the next start" : English.count(endings.size() - 1L, "later start");
+            String otherCause = (once ? " too: " : " too, the last with this error: ") + why(latest);
+            return List.of(node + " halted" + at(first.at()) + ": " + withType(first.cause().orElseThrow()),
+                starts + " failed" + (why(latest).equals(why(first)) ? " the same way" : otherCause));
         }
+        LogEvent cause = trouble.cause().orElseThrow();
         boolean same = endings.stream().allMatch(ending -> ending.cause().orElseThrow().kind().equals(cause.kind()));
-        String loop = trouble.kind() == LogTrouble.Kind.DOWN && endings.size() > 2 && same ? "is in a crash loop: it " : "";
-        return loop + verb + " " + times(endings.size()) + " from " + time(first.at()) + " to " + time(latest.at(), first.at())
-            + (same ? ", each time with: " : ", the last time with: ") + why(latest);
+        String often = verb + " " + times(endings.size());
+        String period = " between " + time(first.at()) + " and " + time(latest.at(), first.at());
+        if (trouble.kind() == LogTrouble.Kind.DOWN && endings.size() > 2 && same) {
+            return followed(failure(node + " is in a crash loop", latest),
+                Optional.of("it " + often + period + ", each time with that error"));
+        }
+        return followed(failure(node + " " + often, latest), Optional.of("that was" + period
+            + (same ? ", each time with the same error" : ", and not every time with this error, which is the last one")));
     }
 
-    private static String repeats(List<LogEvent> events) {
-        long count = events.stream().mapToLong(LogEvent::count).sum();
+    /** An earlier error of the process says more than the line with which it gave up. */
+    private static List<String> failure(String what, Ending ending) {
+        Optional<LogEvent> before = ending.before().filter(event -> !isOfLogDirectory(event));
+        return before.isEmpty() ? List.of(what + ": " + why(ending))
+            : List.of(what + " after this error: " + cause(before.get()),
+                "its last message was: " + cause(ending.stated().orElseThrow()));
+    }
+
+    private static boolean isOfLogDirectory(LogEvent event) {
+        return event.is("LOG_DIR_ERROR") && event.reason().isPresent();
+    }
+
+    private static long count(List<LogEvent> events) {
+        return events.stream().mapToLong(LogEvent::count).sum();
+    }
+
+    /** When and how often something was logged; empty if the lines have no time. */
+    private static Optional<String> repeats(List<LogEvent> events) {
         LogTime first = events.get(0).first();
         LogTime last = events.stream().map(LogEvent::last).max(LogTime::compareTo).orElseThrow();
-        if (!first.isKnown()) {
-            return "";
-        }
-        if (count == 1) {
-            return " (" + time(first) + ")";
-        }
-        return time(first).equals(time(last)) ? " (" + times(count) + " at " + time(first) + ")"
-            : " (" + times(count) + " from " + time(first) + " to " + time(last, first) + ")";
+        String often = count(events) == 1 ? "" : " " + times(count(events));
+        return Optional.of("it logged this" + often + (time(first).equals(time(last)) ? " at " + time(first)
+            : " from " + time(first) + " to " + time(last, first))).filter(any -> first.isKnown());
     }
 
     public static String times(long count) {

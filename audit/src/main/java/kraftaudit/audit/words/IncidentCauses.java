@@ -1,0 +1,186 @@
+package kraftaudit.audit.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.replay.health.Cause;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.state.Origin;
+
+/** What set an incident off, as clauses without a full stop. */
+record IncidentCauses(Incident incident, Naming naming) {
+    private static final int NAMED = 3;
+
+    /** Everything in one sentence. */
+    String all() {
+        return joined(Stream.concat(clauses().stream(), silence().stream()).toList());
+    }
+
+    /** The last clause gets a comma too, because clauses can have an "and" of their own. */
+    static String joined(List<String> clauses) {
+        int last = clauses.size() - 1;
+        return last < 1 ? String.join("", clauses) : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
+    }
+
+    /** A clause for each cause. They leave out {@link #silence}. */
+    List<String> clauses() {
+        return switch (incident.type()) {
+            case SPLIT -> List.of("the quorum split: two leaders committed different records");
+            case LOST_CHANGES -> List.of(lostChanges());
+            case NO_QUORUM_LEADER -> Stream.concat(told(Stream.empty()).stream(), restarts().stream()).toList();
+            case ELECTION_STORM -> List.of("the quorum had " + incident.episodes().get(0).amount() + " elections in "
+                + TimeWords.lasted(incident.milliseconds()));
+            case VOTERS_BEHIND -> Stream.concat(told(Stream.empty()).stream(), voters().stream()).toList();
+            case REPLICAS_OUT_OF_SYNC -> List.of(outOfSync());
+            case STUCK_REASSIGNMENT -> List.of(stuck());
+            case UNEXPLAINED_RESTART -> List.of(unexplained());
+            case UNCLEAN_ELECTION, LOG_DIRECTORY_FAILED, BROKER_FLAPPING, PARTITIONS_OFFLINE, BELOW_MIN_ISR, BROKERS_DOWN,
+                ROLLING_RESTART, RESTART, FULL_SHUTDOWN, UPGRADE, REASSIGNMENT, BROKER_ADDED, BROKER_REMOVED,
+                CATCH_UP -> ofBrokers(triggers());
+        };
+    }
+
+    /** Everything but the unclean elections themselves. */
+    List<String> beforeElections() {
+        return Stream.concat(ofBrokers(triggers().filter(cause -> cause.type() != Cause.Type.UNCLEAN_ELECTION)).stream(),
+            silence().stream()).toList();
+    }
+
+    /** For how long the quorum had no leader; empty if it always had one. */
+    Optional<String> silence() {
+        List<Episode> silences = incident.of(Episode.Type.NO_QUORUM_LEADER);
+        if (silences.isEmpty()) {
+            return Optional.empty();
+        }
+        long total = silences.stream().mapToLong(silence -> silence.milliseconds(incident.until())).sum();
+        String length = (silences.stream().anyMatch(silence -> silence.amount() > 0) ? "up to " : "") + TimeWords.lasted(total);
+        return Optional.of(silences.size() == 1 ? "the quorum had no working leader for " + length
+            : "the quorum had no working leader " + (silences.size() == 2 ? "twice" : silences.size() + " times") + ", for "
+                + length + " in all");
+    }
+
+    /** The absences about which there is more to say than the metadata log does. */
+    List<Absence> explained() {
+        return incident.absences().stream().filter(AbsenceWords::isExplained).toList();
+    }
+
+    private String lostChanges() {
+        Episode first = incident.episodes().get(0);
+        List<String> named = incident.lost().stream().limit(NAMED).map(ChangeSentences::of).toList();
+        long more = first.amount() - named.size();
+        String which = named.isEmpty() ? "" : " (" + String.join("; ", named) + (more > 0 ? "; and " + more + " more)" : ")");
+        return (first.node() < 0 ? "a leader" : naming.of("controller", List.of(first.node()))) + " wrote "
+            + Names.count(first.amount(), "change") + " that" + Names.verb(first.amount(), "was", "were")
+            + " lost before being committed" + which;
+    }
+
+    private Optional<String> restarts() {
+        List<Integer> explained = explained().stream().map(Absence::node).toList();
+        List<Integer> controllers = incident.nodes(Episode.Type.CONTROLLER_RESTART).stream()
+            .filter(node -> !explained.contains(node)).toList();
+        return controllers.isEmpty() ? Optional.empty() : Optional.of(naming.of("controller", controllers) + " restarted");
+    }
+
+    /** The causes that the history of the nodes shows, and then the records that it does not explain. */
+    private List<String> told(Stream<Cause> records) {
+        List<Absence> explained = explained();
+        Set<Origin> told = explained.stream().map(absence -> absence.notice().at()).collect(Collectors.toSet());
+        return Stream.concat(AbsenceWords.clauses(explained, naming).stream(),
+            CauseWords.of(records.filter(cause -> !told.contains(cause.at())), naming).stream()).toList();
+    }
+
+    private String unexplained() {
+        List<String> brokers = told(incident.of(Episode.Type.BROKER_DOWN).stream().map(Episode::began));
+        String what = Stream.concat(brokers.stream(), restarts().stream()).collect(Collectors.joining(" and "));
+        if (!explained().isEmpty()) {
+            return what;
+        }
+        boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
+        return what + (brokeOff ? " without handing over the lead, as after a kill"
+            : ", and the log does not show whether that was planned");
+    }
+
+    private List<Episode> failures() {
+        return incident.episodes().stream().filter(Episode::isFailure).toList();
+    }
+
+    private Stream<Cause> triggers() {
+        Set<Integer> silent = failures().stream().filter(down -> down.began().type() == Cause.Type.FENCED).map(Episode::node)
+            .collect(Collectors.toSet());
+        return incident.episodes().stream().filter(episode -> !isOfQuorum(episode)).map(Episode::trigger)
+            .filter(cause -> cause.type() != Cause.Type.STOPPED || !silent.contains(cause.node()));
+    }
+
+    private static boolean isOfQuorum(Episode episode) {
+        return episode.type() == Episode.Type.NO_QUORUM_LEADER || episode.type() == Episode.Type.CONTROLLER_RESTART;
+    }
+
+    private List<String> ofBrokers(Stream<Cause> triggers) {
+        List<String> clauses = new ArrayList<>(told(triggers));
+        if (!clauses.isEmpty()) {
+            clauses.set(clauses.size() - 1, clauses.get(clauses.size() - 1) + circumstances());
+        }
+        return clauses;
+    }
+
+    /** What follows the last cause. */
+    private String circumstances() {
+        List<Episode> failures = failures();
+        Episode first = incident.episodes().get(0);
+        StringBuilder words = new StringBuilder();
+        if (first.trigger().type() == Cause.Type.REGISTERED && first.lasts()) {
+            words.append(" and never began to serve");
+        }
+        if (failures.size() > failures.stream().map(Episode::node).distinct().count()) {
+            words.append(" (").append(failures.size()).append(" times)");
+        }
+        boolean onlyStalls = !failures.isEmpty() && failures.stream().allMatch(Episode::isStall);
+        List<Integer> before = incident.alreadyDown();
+        if (!before.isEmpty()) {
+            words.append(" while ").append(naming.of("broker", before)).append(Names.verb(before.size(), "was", "were"))
+                .append(" down");
+        }
+        if (onlyStalls && !Blame.of(incident.absences()).kind().isShown()) {
+            words.append(", but did not restart");
+        }
+        return words.toString();
+    }
+
+    private List<String> voters() {
+        List<Integer> down = incident.nodes(Episode.Type.VOTER_DOWN);
+        List<Integer> early = incident.nodes(Episode.Type.VOTER_ENDS_EARLY);
+        List<String> clauses = new ArrayList<>();
+        if (!down.isEmpty()) {
+            clauses.add(naming.of("controller", down) + " stopped following the log " + behind(Episode.Type.VOTER_DOWN)
+                + " before the others");
+        }
+        if (!early.isEmpty()) {
+            clauses.add(naming.of("controller", early) + Names.verb(early.size(), "was down or was copied earlier: its log ends ",
+                "were down or were copied earlier: their logs end ") + behind(Episode.Type.VOTER_ENDS_EARLY)
+                + " before the others");
+        }
+        return clauses;
+    }
+
+    private String behind(Episode.Type type) {
+        return (incident.of(type).size() > 1 ? "up to " : "") + TimeWords.lasted(incident.of(type).get(0).amount());
+    }
+
+    private String outOfSync() {
+        List<Integer> brokers = incident.nodes(Episode.Type.OUT_OF_SYNC);
+        return naming.of("broker", brokers) + Names.verb(brokers.size(), "is", "are") + " online but not back in sync for "
+            + IncidentWords.partitions(incident.reach(Episode.Type.OUT_OF_SYNC), "");
+    }
+
+    private String stuck() {
+        List<Integer> awaited = incident.nodes(Episode.Type.REASSIGNMENT);
+        return "the reassignment of " + IncidentWords.partitions(incident.reach(Episode.Type.REASSIGNMENT), "") + " is stuck"
+            + (awaited.isEmpty() ? "" : ", waiting for " + naming.of("broker", awaited));
+    }
+}

@@ -1,0 +1,131 @@
+package kraftaudit.audit.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.state.Origin;
+
+/** An incident as a headline, followed by the sentences that say when and why. */
+final class IncidentStory {
+    static final String UNPROVEN = "The last records of the log may not have been committed.";
+
+    private final Incident incident;
+    private final Naming naming;
+    private final IncidentCauses causes;
+    private final List<String> clauses;
+    private final List<Integer> down;
+    private final List<String> sentences = new ArrayList<>();
+
+    IncidentStory(Incident incident, Naming naming) {
+        this.incident = incident;
+        this.naming = naming;
+        causes = new IncidentCauses(incident, naming);
+        clauses = causes.clauses();
+        down = incident.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted().toList();
+        if (incident.offline().isEmpty() && incident.belowMinIsr().isEmpty()) {
+            withoutOutage();
+        } else {
+            withOutage();
+        }
+    }
+
+    List<String> sentences() {
+        return List.copyOf(sentences);
+    }
+
+    private void say(String clause) {
+        sentences.add(IncidentWords.sentence(clause));
+    }
+
+    private String brokersAre() {
+        return naming.of("broker", down) + Names.verb(down.size(), "is", "are");
+    }
+
+    private void sayWhoIsDown() {
+        if (!down.isEmpty()) {
+            say(brokersAre() + " still down when the log ends");
+        }
+    }
+
+    /** Two causes fit into one sentence. */
+    private void sayCauses() {
+        if (clauses.size() == 2) {
+            say(IncidentCauses.joined(clauses));
+        } else {
+            clauses.forEach(this::say);
+        }
+    }
+
+    private void withOutage() {
+        if (incident.outageLasts()) {
+            lastingOutage();
+        } else if (down.isEmpty() && clauses.size() == 1) {
+            say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
+        } else {
+            sayWhoIsDown();
+            say(IncidentWords.outage(incident));
+            sayCauses();
+        }
+        causes.silence().ifPresent(this::say);
+        if (incident.status() == Status.UNPROVEN) {
+            sentences.add(UNPROVEN);
+        }
+    }
+
+    private void lastingOutage() {
+        boolean offline = IncidentWords.isOffline(incident);
+        List<Episode> episodes = incident.of(offline ? Episode.Type.OFFLINE : Episode.Type.BELOW_MIN_ISR).stream()
+            .filter(Episode::lasts).toList();
+        Reach reach = Reach.of(episodes, incident.until());
+        String state = (reach.partitions() == 1 ? "partition " + episodes.get(0).partition().orElseThrow().name() + " is"
+            : Names.count(reach.partitions(), "partition") + " are") + (offline ? " offline" : " below min ISR");
+        if (clauses.size() == 1) {
+            say(state + " after " + clauses.get(0));
+        } else {
+            say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
+            sayCauses();
+        }
+        Origin from = reach.from().orElseThrow();
+        say("the outage began " + (from.checkpoint() ? "before " : "at ") + TimeWords.second(from.timestamp())
+            + ", and is not over when the log ends");
+    }
+
+    private void withoutOutage() {
+        sayWhoIsDown();
+        List<Absence> explained = causes.explained();
+        long from = explained.stream().mapToLong(Absence::from).reduce(incident.from().timestamp(), Math::min);
+        // The records begin after the node went away, so the time that they span would be too short.
+        boolean missedLate = from == incident.from().timestamp()
+            && explained.stream().anyMatch(absence -> absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN);
+        String at = (missedLate || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
+        if (isState()) {
+            clauses.forEach(this::say);
+            say("this began " + at);
+        } else if (causes.silence().isEmpty() || hasOneCause()) {
+            say(at + ", " + causes.all());
+        } else {
+            say("from " + TimeWords.second(from) + ", " + causes.silence().orElseThrow());
+            sayCauses();
+        }
+        if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()
+            && !IncidentWords.isCut(incident)) {
+            say("it was over after " + TimeWords.lasted(incident.milliseconds()));
+        }
+    }
+
+    /** A controller that restarts ends a time without a leader, so that alone is no cause. */
+    private boolean hasOneCause() {
+        return clauses.size() == 1 && (incident.type() != Incident.Type.NO_QUORUM_LEADER || !causes.explained().isEmpty());
+    }
+
+    /** Whether its clauses describe how things are at the end, and not an event. */
+    private boolean isState() {
+        return incident.type() == Incident.Type.REPLICAS_OUT_OF_SYNC || incident.type() == Incident.Type.STUCK_REASSIGNMENT
+            || incident.episodes().stream().allMatch(episode -> episode.type() == Episode.Type.VOTER_ENDS_EARLY);
+    }
+}
