@@ -96,7 +96,7 @@ class HalfCopiedTest {
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
         String report = run(0, "audit", "--stopped", folder);
-        assertTrue(report.startsWith("UNCERTAIN Node 2 led epoch 2, and no copy has its records."), report);
+        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, and no copy has its records."), report);
         assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
@@ -129,14 +129,15 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN End of the log: .* Something similar shows on controller 2\\..*"));
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack records of its metadata log\\. "
+            + "Something similar shows on controller 2\\..* Why The log ends at offset .*"));
     }
 
     @Test
     void theFirstSegmentIsGoneWithItsIndexes() throws Exception {
         copy("snapshots", "node1");
         delete("node1", "00000000000000000000.*");
-        assertTrue(run(0, "audit", folder).contains("the log begins at offset 167, but Kafka has not cleaned up 3 checkpoints"));
+        assertTrue(run(0, "audit", folder).contains("The log begins at offset 167, but Kafka has not cleaned up 3 checkpoints"));
     }
 
     @Test
@@ -185,7 +186,7 @@ class HalfCopiedTest {
         Path log = folder.resolve("node2/__cluster_metadata-0");
         delete("node2", "*{snapshot,index}");
         Files.writeString(log.resolve("leader-epoch-checkpoint"), "0\n1\n1 0\n");
-        assertTrue(run(1, "audit", "--stopped", folder).contains("the log ends at offset 76, but node 2 led epoch 2"));
+        assertTrue(run(1, "audit", "--stopped", folder).contains("The log ends at offset 76, but node 2 led epoch 2"));
         assertFalse(run(0, "audit", folder).contains("led epoch"), "a running node can have been copied before it was elected");
     }
 
@@ -215,7 +216,7 @@ class HalfCopiedTest {
     @Test
     void anEmptyFolderAndNoMajority() throws Exception {
         copy("reconfiguration", "node1");
-        assertTrue(run(0, "audit", folder).startsWith("UNCERTAIN It is undecided whether the last voter change"));
+        assertTrue(run(0, "audit", folder).startsWith("UNCERTAIN The last change of the voters may not have been committed"));
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);

@@ -38,11 +38,14 @@ public record LastChange(String answer, Optional<Transition> change, String reas
 
     /** What a change of the voters does, in a few words; empty for a record that changes nothing, and for kraft.version. */
     static String what(Transition transition) {
-        return what(transition, English::and);
+        return what(transition, "updates ", English::and);
     }
 
-    /** @param names says what to call some voters */
-    static String what(Transition transition, Function<List<Integer>, String> names) {
+    /**
+     * @param updates the words before the voters that stay but change
+     * @param names   says what to call some voters
+     */
+    static String what(Transition transition, String updates, Function<List<Integer>, String> names) {
         if (!(transition.change() instanceof Transition.Voters voters)) {
             return "";
         }
@@ -50,10 +53,10 @@ public record LastChange(String answer, Optional<Transition> change, String reas
             return "static to dynamic";
         }
         return voters.difference().filter(difference -> !voters.formatted() || !difference.isEmpty())
-            .map(difference -> what(difference, names)).orElse("");
+            .map(difference -> what(difference, updates, names)).orElse("");
     }
 
-    private static String what(VoterDifference difference, Function<List<Integer>, String> names) {
+    private static String what(VoterDifference difference, String updates, Function<List<Integer>, String> names) {
         List<String> parts = new ArrayList<>();
         part(parts, names, "adds ", difference.added());
         part(parts, names, "removes ", difference.removed());
@@ -61,7 +64,7 @@ public record LastChange(String answer, Optional<Transition> change, String reas
         List<Voter> updated = new ArrayList<>(difference.endpoints().stream().map(VoterDifference.Change::after).toList());
         difference.ranges().stream().map(VoterDifference.Change::after).filter(voter -> !updated.contains(voter))
             .forEach(updated::add);
-        part(parts, names, "updates ", updated);
+        part(parts, names, updates, updated);
         return String.join(", ", parts);
     }
 

@@ -20,7 +20,8 @@ final class VoterChangeWords {
         if (change.change() instanceof Transition.Voters voters && !voters.fixed().isEmpty()) {
             return "turns the static quorum into a dynamic one";
         }
-        return LastChange.what(change, ids -> Names.nodes("controller", ids));
+        return LastChange.what(change, "updates the address or the supported versions of ",
+            ids -> Names.nodes("controller", ids));
     }
 
     static String lost(CaptureHistory history, Transition change) {

@@ -2,6 +2,7 @@ package kraftaudit.audit.nodes;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -89,15 +90,16 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
      * that it has one noun in every sentence. All are named.
      */
     public String name(List<Integer> ids) {
-        List<Integer> onlyVoters = ids.stream().filter(id -> quorum.voters().contains(id) && !brokers.contains(id)).toList();
-        List<Integer> onlyBrokers = ids.stream().filter(id -> brokers.contains(id) && !quorum.voters().contains(id)).toList();
-        if (onlyVoters.size() + onlyBrokers.size() < ids.size()) {
-            return name("node", ids);
+        return ids.stream().collect(Collectors.groupingBy(this::role, LinkedHashMap::new, Collectors.toList())).entrySet()
+            .stream().map(same -> name(same.getKey(), same.getValue())).collect(Collectors.joining(" and "));
+    }
+
+    private String role(int id) {
+        boolean isBroker = brokers.contains(id);
+        if (isBroker == quorum.voters().contains(id)) {
+            return "node";
         }
-        if (onlyVoters.isEmpty()) {
-            return name("broker", ids);
-        }
-        return name("controller", onlyVoters) + (onlyBrokers.isEmpty() ? "" : " and " + name("broker", onlyBrokers));
+        return isBroker ? "broker" : "controller";
     }
 
     private static String name(String role, List<Integer> ids) {

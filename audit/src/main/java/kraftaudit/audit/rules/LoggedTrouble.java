@@ -255,18 +255,17 @@ final class LoggedTrouble {
         List<Integer> ids = trouble.node().nodeId().stream().boxed().toList();
         List<String> story = LogWords.story(trouble, ids.isEmpty() ? LogWords.node(trouble.node()) : nodes.name(ids));
         String summary = English.sentences(story.subList(0, 1)) + ".";
-        // The catalogue explains better what a dropped tail means.
-        List<String> details = story.size() == 1 || trouble.kind() == Kind.TAILS_CUT ? List.of()
-            : List.of(English.sentences(story.subList(1, story.size())) + ".");
+        String details = story.size() == 1 ? "" : English.sentences(story.subList(1, story.size())) + ". ";
         String trace = LogWords.exceptionBeyond(String.join(" ", story), cause).map(words -> ", with " + words).orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
-        Assessment assessment = Assessment.of(urgency, rootCause, summary)
-            .about(ids).at(began(trouble).utc().orElse(-1)).because(details)
-            .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList())
-            .because(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream().toList())
-            .because("See " + cause.line() + trace + (trace.endsWith(".") ? "" : ".")
-                + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
+        List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream()
+            .toList());
+        // Details continue the headline, so they come before what the error means.
+        why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + trace + (trace.endsWith(".") ? "" : ".")
+            + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
+        Assessment assessment = Assessment.of(urgency, rootCause, summary).about(ids).at(began(trouble).utc().orElse(-1))
+            .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why);
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
     }

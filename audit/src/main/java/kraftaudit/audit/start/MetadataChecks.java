@@ -25,7 +25,7 @@ final class MetadataChecks {
     private static final Action[] KEEP = {
         Action.of(Type.HOLD, "Start no broker that is down, and do not create the topics again. The partition folders hold the "
             + "messages, so keep them, also those named *-stray."),
-        Action.of(Type.CHECK, "Look for the old __cluster_metadata-0, and also on the other nodes and in backups. With it, "
+        Action.of(Type.CHECK, "Look for the old __cluster_metadata-0 here, on the other nodes and in backups. With it, "
             + "`kraft-audit recover --plan` shows how to bring the topics back."),
         Action.of(Type.CHECK, "Only if there is no old log, move those folders out of the log directories and repeat the audit. "
             + "The topics then cannot come back as they were, but you can read their messages with kafka-dump-log.sh "

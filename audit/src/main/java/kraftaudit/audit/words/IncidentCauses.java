@@ -19,7 +19,19 @@ record IncidentCauses(Incident incident, Naming naming) {
 
     /** Everything in one sentence. */
     String all() {
-        return joined(Stream.concat(clauses().stream(), silence().stream()).toList());
+        return joined(Stream.concat(clauses().stream(), silence().stream()).toList())
+            + wentOn().map(clause -> ", but " + clause).orElse("");
+    }
+
+    /** Present if brokers only stalled, and nothing shows why. */
+    Optional<String> wentOn() {
+        List<Episode> failures = failures();
+        if (failures.isEmpty() || !failures.stream().allMatch(Episode::isStall)
+            || Blame.of(incident.absences()).kind().isShown()) {
+            return Optional.empty();
+        }
+        boolean single = failures.stream().map(Episode::node).distinct().count() == 1;
+        return Optional.of(single ? "the same process went on" : "the same processes went on");
     }
 
     /** The last clause gets a comma too, because clauses can have an "and" of their own. */
@@ -140,14 +152,10 @@ record IncidentCauses(Incident incident, Naming naming) {
         if (failures.size() > failures.stream().map(Episode::node).distinct().count()) {
             words.append(" (").append(failures.size()).append(" times)");
         }
-        boolean onlyStalls = !failures.isEmpty() && failures.stream().allMatch(Episode::isStall);
         List<Integer> before = incident.alreadyDown();
         if (!before.isEmpty()) {
             words.append(" while ").append(naming.of("broker", before)).append(Names.verb(before.size(), "was", "were"))
                 .append(" down");
-        }
-        if (onlyStalls && !Blame.of(incident.absences()).kind().isShown()) {
-            words.append(", but did not restart");
         }
         return words.toString();
     }

@@ -72,6 +72,7 @@ final class IncidentStory {
             sayCauses();
         }
         causes.silence().ifPresent(this::say);
+        causes.wentOn().ifPresent(clause -> say("there was no restart: " + clause));
         if (incident.status() == Status.UNPROVEN) {
             sentences.add(UNPROVEN);
         }

@@ -67,9 +67,10 @@ class AnswersTest {
     @Test
     void anOutageIsNotCalledSound() throws Exception {
         Answers answers = answers("night-of-trouble");
-        assertEquals("21 partitions are offline when the log ends (the first since 2026-12-17 09:12:18Z): brokers 11 and 12 "
-            + "were shut down, and broker 13 stopped sending heartbeats. The last records may not have been committed.",
-            answers.headline());
+        assertEquals("Brokers 11, 12 and 13 are down, and 21 partitions are offline.", answers.headline());
+        assertEquals("Brokers 11 and 12 were shut down, and broker 13 stopped sending heartbeats. The outage began at "
+            + "2026-12-17 09:12:18Z, and is not over when the log ends. The last records of the log may not have been committed.",
+            answers.triage().diagnoses().get(0).why().get(0));
         assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());
         assertEquals(List.of("metrics-0"), answers.triage().diagnoses().get(3).partitions());
@@ -92,8 +93,9 @@ class AnswersTest {
     @Test
     void whatIsUnprovenIsNotCalledCommitted() throws Exception {
         Answers answers = answers("dynamic-4.1");
-        assertTrue(answers.headline().contains("It is undecided whether the last voter change (updates 1, offset 38) was "
-            + "committed"), answers.headline());
+        assertTrue(answers.headline().contains("The last change of the voters may not have been committed"), answers.headline());
+        String why = answers.triage().diagnoses().get(0).why().get(0);
+        assertTrue(why.matches("The change updates .* of controller 1\\. Controller 2 wrote it at .* \\(offset 38\\)\\."), why);
         assertEquals(Optional.of(Status.UNPROVEN), answers.clusters().get(0).lastChange().change().map(Transition::status));
         assertEquals(List.of("records 28 to 54"), answers.clusters().get(0).undecided().things());
     }

@@ -49,7 +49,7 @@ class AfterPowerLossTest {
         assertFalse(plan().contains("orders-3 offsets"), plan());
         Files.write(first, Arrays.copyOf(bytes, 1000));
         String said = plan();
-        assertTrue(said.matches(".*orders-3 lacks offsets \\d+ to " + (base - 1) + " on broker 2.*"), said);
+        assertTrue(said.matches(".*orders-3 lacks offsets \\d+ to " + (base - 1) + " on node 2.*"), said);
         assertTrue(said.contains("orders-3 offsets 596 to 741. Those messages can only be saved"), said);
     }
 

@@ -61,7 +61,8 @@ class CausesTest {
     void threeFreezesOfTheLeaderAreOneDiagnosis() throws Exception {
         JsonNode audit = audit(input("controller-freezes"));
         assertEquals(List.of("OVER FROZEN [1,2,3]"), typedDiagnoses(audit));
-        assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s", "18:40:22", "18:40:46", "18:41:07");
+        assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s");
+        assertHas(audit.at("/diagnoses/0/why/0").asText(), "18:40:22", "18:40:46", "18:41:07");
         assertHas(audit.get("plan").toString(), "garbage collector");
     }
 

@@ -39,9 +39,10 @@ class ClusterHistoryTest {
         no-checkpoint-at-start   | changes --outages --name orders | 0 | ended: broker 1 unfenced | every partition
         no-checkpoint-at-start   | changes --at 193 | 0 | deleted; no copy has its name | lost its leader
         no-checkpoint-at-start   | state --at 134 --kind topic | 0 | orders 3 partitions | Nothing
-        unclean-without-gap      | audit | 1 | Partition t-0 had an unclean leader election | No problem found
+        unclean-without-gap      | audit | 1 | t-0 may have lost messages in an unclean leader election | No problem found
+        unclean-without-gap      | audit | 1 | Kafka elected broker 12, which was not in sync | Before the election
         three-days-offline       | incidents | 0 | it has lasted 3 d when the log ends | No incident
-        jbod-removed             | audit | 1 | 1 partition is offline when the log ends | always
+        jbod-removed             | audit | 1 | Partition orders-1 is offline after node 1 lost a log directory | always
         checkpoints-only         | audit --details | 3 | Partition leaders unknown | no partition was without one
         changes-on-both-sides    | changes --kind topic,acl | 0 | topic billing created | Nothing
         elections                | changes --at 198 | 0 | reassignment cancelled | done

@@ -36,8 +36,8 @@ class CrashTest {
     @Test
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
-        assertTrue(said.contains("Kafka can elect a leader that lacks") && said.contains("ends at 20 on broker 11, but 30 was"),
-            said);
+        assertTrue(said.contains("Kafka can elect a leader that lacks")
+            && said.contains("ends at offset 20 on broker 11, but was committed up to 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Collect the node");
         assertFalse(said.contains("Start broker"), said);
     }
@@ -52,7 +52,7 @@ class CrashTest {
     @Test
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
-        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block the controller",
+        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
             "Let only the complete replicas of 14 partitions lead", "Start nodes 1, 2 and 3, in any order");
     }
 
@@ -61,14 +61,16 @@ class CrashTest {
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
         assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
-        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let only the complete replicas", "Start nodes");
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let only the complete replicas",
+            "Start controller 1 and brokers 11, 12 and 13");
     }
 
     /** The crash drill killed controller 1 together with the brokers. Broker 13 is not among the copies. */
     @Test
     void aControllerThatEndsWithTheCrashCountsAsDown() {
         String said = Ran.run("audit", Captures.folder("crash-with-controller").toString()).flat();
-        assertInOrder(said, "On nodes 1, 11, 12 and 13: Leave Kafka stopped", "On broker 13: Collect the node");
+        assertInOrder(said, "On controller 1 and brokers 11, 12 and 13: Leave Kafka stopped",
+            "On broker 13: Copy the whole log directories");
     }
 
     /** In the crash drill, this folder had the only four messages of clicks-2 that were left. */
@@ -76,7 +78,7 @@ class CrashTest {
     void aFolderThatWaitsForDeletionIsSavedIfItIsLongerThanEveryReplica() {
         String said = Ran.run("audit", Captures.folder("crash-after-reassignment").toString()).flat();
         assertTrue(said.contains("clicks-2 offsets 0 to 3"), said);
-        assertInOrder(said, "13: Save the messages that Kafka cannot keep", "Start nodes");
+        assertInOrder(said, "13: Save the messages that Kafka cannot keep", "Start controller 1 and brokers 11, 12 and 13");
     }
 
     /** The disk of broker 13 is from before the topic was created again. Real Kafka elected it, with an empty log. */
@@ -138,7 +140,8 @@ class CrashTest {
     @Test
     void aRestoredControllerIsNotRecommended() {
         String capture = Captures.folder("controller-restored").toString();
-        assertInOrder(Ran.run("audit", capture).flat(), "The metadata log has two histories: from offset 66", "--from=node2");
+        assertInOrder(Ran.run("audit", capture).flat(), "The metadata log has two histories", "From offset 66 on",
+            "--from=node2");
         assertInOrder(Ran.run("compare", capture).flat(), "2 branches", "DIVERGED at offset 66", "Branch of node2", "payments");
         assertInOrder(Ran.run("recover", "--voters", "1", "--plan", capture).flat(), "LOST: the copies have two histories",
             "topic payments created", "On broker 2: Save the folders");
@@ -150,7 +153,8 @@ class CrashTest {
             Samples.copy(Captures.folder("power-loss-before").resolve(node), folder.resolve(node));
         }
         String said = Ran.run("audit", "--stopped", folder.toString()).flat();
-        assertInOrder(said, "1. On nodes 1, 2 and 3: Leave Kafka stopped", "On node 2: Collect the node", "gone for good");
+        assertInOrder(said, "1. On nodes 1, 2 and 3: Leave Kafka stopped", "On node 2: Copy the whole log directories",
+            "gone for good");
         assertFalse(said.contains("Start node"), said);
     }
 
@@ -181,7 +185,7 @@ class CrashTest {
     @Test
     void aBrokerThatKnowsMoreThanItsRestoredControllerIsHeldBack() {
         String said = Ran.run("audit", Captures.folder("controller-restored-before").toString()).flat();
-        assertTrue(said.startsWith("ACT NOW Do not start node 2 yet") && !said.contains("Start broker 2"), said);
+        assertTrue(said.startsWith("ACT NOW Do not start broker 2 yet") && !said.contains("Start broker 2"), said);
     }
 
     /** Real Kafka started two-0 empty here. */

@@ -67,7 +67,8 @@ class CutCopiesTest {
         delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot");
         deleteAll("node1", "*index");
         String audit = Ran.run("audit", folder.toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN End of the log: the log ends at offset 37, but "), audit);
+        assertTrue(audit.startsWith("UNCERTAIN The copy of controller 1 may lack records of its metadata log. [F14] "
+            + "Why The log ends at offset 37, but "), audit);
         assertTrue(audit.contains("Undecided records 12 to 36, later records"), audit);
         assertMayLose("1");
         // Now only quorum-state shows it, by a leader who is not among the voters of this log.
@@ -98,7 +99,7 @@ class CutCopiesTest {
         delete("node1", "00000000000000000000.log", "00000000000000000167.log");
         Ran audit = Ran.run("audit", folder.toString());
         assertEquals(List.of(1, true), List.of(audit.code(),
-            audit.flat().contains("the log begins at offset 362, but there are indexes of 2 segments before it")), audit.out());
+            audit.flat().contains("The log begins at offset 362, but there are indexes of 2 segments before it")), audit.out());
     }
 
     /** Two of three disks come from an old backup: their nodes can elect each other without what was committed since. */

@@ -38,7 +38,8 @@ class LoggedCausesTest {
 
     @Test
     void electionsInARowMeanThatThereIsNoMajority() throws Exception {
-        assertHas(Ran.run("logs", input("no-majority-in-text")).flat(), "Node 1 has no quorum leader", "no majority (12 times");
+        assertHas(Ran.run("logs", input("no-majority-in-text")).flat(), "Node 1 has no quorum leader",
+            "no majority. It logged this 12 times");
     }
 
     @Test
@@ -67,7 +68,7 @@ class LoggedCausesTest {
     void theRecordThatRemovedACredentialLeads() throws Exception {
         JsonNode audit = audit(input("interbroker-user-removed"));
         assertEquals(List.of("DOWN CREDENTIAL []"), typedDiagnoses(audit));
-        assertHas(first(audit, "summary"), "removed at 2026-12-26 18:37:46Z (offset 95)");
+        assertHas(audit.at("/diagnoses/0/why/0").asText(), "removed at 2026-12-26 18:37:46Z (offset 95)");
         assertEquals(1, audit.get("plan").size());
     }
 
@@ -118,7 +119,7 @@ class LoggedCausesTest {
     @Test
     void theLongestPauseIsNamed() throws Exception {
         String text = Ran.run("logs", input("gc-pause-understated")).flat();
-        assertHas(text, "up to 30000 ms (4 times");
+        assertHas(text, "up to 30000 ms. It logged this 4 times");
         assertFalse(text.contains("up to 1200 ms"), text);
     }
 

@@ -76,7 +76,7 @@ class LoggedTroubleTest {
         Ran ran = auditWith(LOGS.resolve("out-of-memory/node1/logs/server.log.xz"),
             text -> text.replace("[2026-12-26", "[2026-12-27").replace("startTimeMs", "time")
                 .replace("kRaftAuditSampleClust3", WrittenCapture.ID));
-        assertTrue(ran.flat().startsWith("AT RISK Node 1 reported: OutOfMemoryError: Java heap space"), ran.out());
+        assertTrue(ran.flat().matches("AT RISK Node 1 reported at [-0-9 :]+: OutOfMemoryError: Java heap space.*"), ran.out());
     }
 
     @Test
@@ -90,7 +90,8 @@ class LoggedTroubleTest {
     @Test
     void textLogsAloneAreShownButAreNoAudit() {
         Ran ran = Ran.run("audit", LOGS.resolve("out-of-memory").toString());
-        assertTrue(ran.flat().startsWith("Node 1 reported: OutOfMemoryError: Java heap space, in Processor (3 times"), ran.out());
+        assertTrue(ran.flat().startsWith("Node 1 reported at 2026-12-25 21:08:04Z: OutOfMemoryError: Java heap space, in "
+            + "Processor. It logged this 3 times"), ran.out());
         assertTrue(ran.flat().contains("The process kept running"), ran.out());
         assertTrue(ran.flat().contains("Only text logs were found"), ran.out());
         assertEquals(ExitCode.INPUT, ran.code());
@@ -103,6 +104,14 @@ class LoggedTroubleTest {
         return LOGS.resolve("reproduced/" + name + ".tar.xz").toString();
     }
 
+    @Test
+    void howOftenAnErrorWasLoggedStandsBelowTheHeadline() {
+        String text = Ran.run("audit", reproduced("wrong-password")).flat();
+        assertTrue(text.contains("[H10] Why It logged this 5 times"), text);
+        text = Ran.run("audit", reproduced("unreadable-snapshot")).flat();
+        assertTrue(text.contains("each time with the same error"), text);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "voters-changed | ACT NOW | controller.quorum.voters lists 1, 2 and 3 | N02 H10",
@@ -111,12 +120,12 @@ class LoggedTroubleTest {
         "zookeeper-authorizer | DOWN | AclAuthorizer | H10 N13",
         "no-private-key | DOWN | keystore has no private key | H10",
         "unroutable-voter | DOWN | controller.quorum.voters contains 0.0.0.0 | H10",
-        "directory-gone | DOWN | Node 2 halted | H10 H01 H03",
-        "unreadable-snapshot | DOWN | each time with: permission denied on a file | H10",
+        "directory-gone | DOWN | Broker 2 halted | H10 H01 H03",
+        "unreadable-snapshot | DOWN | failed to start twice: permission denied on a file | H10",
         "temporary-directory-read-only | AT RISK | the native library for snappy or zstd compression cannot be loaded | H10",
         "no-topic-id | AT RISK | a partition folder has no topic id | H10",
         "old-client | AT RISK | Produce requests of version 0 | H10",
-        "wrong-password | AT RISK | invalid credentials with SASL mechanism SCRAM-SHA-256 (5 times | H10"})
+        "wrong-password | AT RISK | invalid credentials with SASL mechanism SCRAM-SHA-256 | H10"})
     void oneEventIsOneDiagnosisWithItsCause(String capture, String urgency, String cause, String rules) {
         Ran ran = Ran.run("audit", reproduced(capture));
         String text = ran.flat();

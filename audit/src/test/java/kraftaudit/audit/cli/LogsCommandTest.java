@@ -167,11 +167,11 @@ class LogsCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "disk-full | Node 1 halted at 2026-12-25 21:25:42Z: no space left on device (IOException). 2 later starts failed | 1",
-        "new-broker-other-id | before that: the controllers have another cluster id | 1",
+        "new-broker-other-id | after this error: the controllers have another cluster id | 1",
         "authorizer-no-super-user | super.users | 1",
         "offsets-rf-3 | there are fewer brokers than its replication factor | 1",
-        "out-of-memory | OutOfMemoryError: Java heap space, in Processor (3 times from 2026-12-25 21:08:04Z to 21:08:14Z). The "
-            + "process kept running | 0"})
+        "out-of-memory | OutOfMemoryError: Java heap space, in Processor. It logged this 3 times from 2026-12-25 21:08:04Z "
+            + "to 21:08:14Z. The process kept running | 0"})
     void theCauseLeads(String capture, String cause, int code) {
         Ran ran = Ran.run("logs", "--fail-on", "irregular", LOGS.resolve(capture).toString());
         assertTrue(ran.out().split("\n\n")[0].replaceAll("\\s+", " ").contains(cause), ran.out());

@@ -102,7 +102,7 @@ class MembershipTest {
         set(2, "num.io.threads=0");
         set(3, "num.io.threads=0");
         String said = Ran.run("audit", capture.toString(), "--stopped=2,3").flat();
-        assertTrue(said.startsWith("DOWN Broker 2 refuses to start"), said);
+        assertTrue(said.startsWith("DOWN Node 2 refuses to start"), said);
     }
 
     @Test

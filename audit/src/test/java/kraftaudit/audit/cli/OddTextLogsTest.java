@@ -88,7 +88,8 @@ class OddTextLogsTest {
             log.append(start("02:" + minute + ":00", 2)).append(at("02:" + minute + ":05", HALT));
         }
         Ran ran = logs(log.toString());
-        assertTrue(ran.flat().startsWith("Node 2 is in a crash loop: it failed to start 14 times"), ran.out());
+        assertTrue(ran.flat().startsWith("Node 2 is in a crash loop: no log directory is usable (/data). It failed to start "
+            + "14 times"), ran.out());
         assertTrue(ran.flat().contains("13 more starts") && ran.lines().size() < 20, ran.out());
         assertEquals(14, rows(log.toString(), "kind").stream().filter("PROCESS_START"::equals).count());
     }

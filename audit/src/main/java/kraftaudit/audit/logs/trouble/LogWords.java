@@ -198,9 +198,9 @@ public final class LogWords {
             case BLOCKED -> followed(trouble.isCampaign()
                 ? List.of(node + " has no quorum leader when its log ends", "it stood for election and got no majority")
                 : List.of(node + " is still in trouble when its log ends: " + cause(events.get(0))), repeats(events));
-            case TAILS_CUT -> List.of(node + " " + event(events.get(0)) + at(events.get(0).first())
-                + (events.size() > 1 ? ", and logged " + English.count(events.size() - 1L, "more truncation") : ""),
-                "those messages are lost if they were sent with acks=1");
+            case TAILS_CUT -> followed(List.of(node + " " + event(events.get(0)) + at(events.get(0).first())
+                + ", so messages sent with acks=1 may be lost"), Optional.of("it logged "
+                + English.count(events.size() - 1L, "more truncation")).filter(any -> events.size() > 1));
             case TRUNCATED -> truncated(events, node);
             case ONGOING -> events.get(0).is("BROKER_FENCED")
                 ? followed(List.of(node + " " + event(events.get(0)) + ", and has not unfenced it since"),
@@ -227,8 +227,9 @@ public final class LogWords {
     private static List<String> vanished(LogTrouble trouble, String node) {
         int count = trouble.endings().size();
         String time = time(last(trouble.endings()).at());
-        return List.of(node + " ended without logging why" + (count == 1 ? ", after " : " " + times(count) + ", last after ")
-            + time, trouble.blame().kind() == CauseKind.POWER_LOSS ? "its next start found writes missing, as after a power loss"
+        return List.of(node + (count == 1 ? " ended without logging why, after "
+            : " ended " + times(count) + " without logging why, most recently after ") + time,
+            trouble.blame().kind() == CauseKind.POWER_LOSS ? "its next start found writes missing, as after a power loss"
                 : "a kill or a power loss leaves no line");
     }
 
@@ -307,7 +308,7 @@ public final class LogWords {
         Ending latest = last(endings);
         String verb = latest.kind() == Ending.Kind.HALTED ? "halted" : "failed to start";
         if (endings.size() == 1) {
-            return failure(node + " " + verb + at(latest.at()), latest);
+            return failure(node + " " + verb + at(latest.at()), latest, "");
         }
         if (first.kind() == Ending.Kind.HALTED && latest.kind() == Ending.Kind.FAILED_START) {
             boolean once = endings.size() == 2;
@@ -321,17 +322,17 @@ public final class LogWords {
         String often = verb + " " + times(endings.size());
         String period = " between " + time(first.at()) + " and " + time(latest.at(), first.at());
         if (trouble.kind() == LogTrouble.Kind.DOWN && endings.size() > 2 && same) {
-            return followed(failure(node + " is in a crash loop", latest),
+            return followed(failure(node + " is in a crash loop", latest, ""),
                 Optional.of("it " + often + period + ", each time with that error"));
         }
-        return followed(failure(node + " " + often, latest), Optional.of("that was" + period
-            + (same ? ", each time with the same error" : ", and not every time with this error, which is the last one")));
+        return followed(failure(node + " " + often + (same ? "" : ", most recently"), latest, same ? "" : " with this error"),
+            Optional.of("that was" + period + (same ? ", each time with the same error" : "")));
     }
 
     /** An earlier error of the process says more than the line with which it gave up. */
-    private static List<String> failure(String what, Ending ending) {
+    private static List<String> failure(String what, Ending ending, String withError) {
         Optional<LogEvent> before = ending.before().filter(event -> !isOfLogDirectory(event));
-        return before.isEmpty() ? List.of(what + ": " + why(ending))
+        return before.isEmpty() ? List.of(what + withError + ": " + why(ending))
             : List.of(what + " after this error: " + cause(before.get()),
                 "its last message was: " + cause(ending.stated().orElseThrow()));
     }
