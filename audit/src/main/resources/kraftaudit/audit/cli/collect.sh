@@ -68,14 +68,25 @@ length() {
     ls -lnLd "$1" 2>/dev/null | { read -r mode links user group bytes rest && echo "$bytes"; }
 }
 
+# may_have_open PROCESS FILE: files on two volumes can have the same inode, and the device in /proc/locks is not always the one
+# that stat shows. The open files of another user's process cannot be seen, and then the inode has to do.
+may_have_open() {
+    seen=
+    for open in /proc/"$1"/fd/*; do
+        [ ! "$open" -ef "$2" ] || return 0
+        [ ! -e "$open" ] || seen=yes
+    done
+    [ -z "$seen" ]
+}
+
 # lock LOG_DIRECTORY: a running Kafka holds a lock on the file .lock, and removes the file when it stops in order. Linux lists
 # the locks of the processes that can be seen from here, which are all of them only outside of containers.
 lock() {
     [ -f "$1/.lock" ] || { echo free; return; }
     [ -r /proc/locks ] || { echo unknown; return; }
-    set -- $(cd "$1" && ls -i .lock)
+    set -- "$1/.lock" $(cd "$1" && ls -i .lock)
     while read -r number kind mode access process file range; do
-        case $file in *:"$1") echo "held by process $process"; return ;; esac
+        case $file in *:"$2") may_have_open "$process" "$1" && { echo "held by process $process"; return; } ;; esac
     done </proc/locks
     case $(ls -l /proc/self/ns/pid) in *'pid:[4026531836]') echo free ;; *) echo unknown ;; esac
 }
