@@ -46,8 +46,7 @@ public final class CauseBenchmark {
             Installation.of(args[5], args[6], folder.resolve("work/" + args[5])));
         for (String number : List.of(args).subList(7, args.length)) {
             int seed = Integer.parseInt(number);
-            List<Injection> faults = args[2].equals("further") ? List.of(Injection.FURTHER.get(seed % Injection.FURTHER.size()))
-                : faults(seed);
+            List<Injection> faults = args[2].equals("further") ? furtherFault(seed) : faults(seed);
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 if (play(releases.get(seed % 2), faults, seed, folder, Integer.parseInt(args[1]))) {
                     break;
@@ -55,6 +54,11 @@ public final class CauseBenchmark {
             }
         }
         System.exit(0);
+    }
+
+    /** Two seeds in a row have the same fault, one for each release. */
+    private static List<Injection> furtherFault(int seed) {
+        return List.of(Injection.FURTHER.get(seed / 2 % Injection.FURTHER.size()));
     }
 
     private static List<Injection> faults(int seed) {

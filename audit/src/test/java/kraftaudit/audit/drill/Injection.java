@@ -1,6 +1,8 @@
 package kraftaudit.audit.drill;
 
+import static kraftaudit.audit.drill.Testbed.Need.AUTHORIZER;
 import static kraftaudit.audit.drill.Testbed.Need.RELAY;
+import static kraftaudit.audit.drill.Testbed.Need.REPLICATION_RELAY;
 import static kraftaudit.audit.drill.Testbed.Need.SCRAM;
 import static kraftaudit.audit.drill.Testbed.Need.SEPARATE;
 import static kraftaudit.audit.drill.Testbed.Need.SNAPSHOTS;
@@ -54,17 +56,22 @@ enum Injection {
     BROKER_UNREGISTERED("ADMIN_ACTION", Saboteur::unregister, SEPARATE),
     REASSIGNMENT_THROTTLED("ADMIN_ACTION", Saboteur::throttleReassignment),
 
-    // These are scored apart: the product was not developed with them.
+    // These are scored apart. The product was not developed with the last five.
     FOREIGN_VOLUME("DISK_REPLACED", Saboteur::attachForeignVolume),
     DAMAGED_METADATA_LOG("DISK_ERROR", Saboteur::damageMetadataLog, SEPARATE),
     WRONG_PASSWORD("CREDENTIAL", on -> on.restartWith(Testbed.LOGIN, old -> Testbed.login("mistyped")), SCRAM),
     MISTYPED_LOG_DIRECTORY("SETTING", on -> on.restartWith("log.dirs", old -> old + "x")),
-    FILE_SIZE_LIMIT("FILE_LIMIT", Saboteur::limitFileSize);
+    FILE_SIZE_LIMIT("FILE_LIMIT", Saboteur::limitFileSize),
+    REPLICATION_PORT_BLOCKED("CUT_OFF", Saboteur::blockReplication, REPLICATION_RELAY),
+    FIRST_ACL("ADMIN_ACTION", Saboteur::addFirstAcl, SEPARATE, AUTHORIZER),
+    PORT_TAKEN("SETTING", Saboteur::takePort),
+    WRONG_OWNER("DISK_ERROR", Saboteur::changeOwner),
+    MAP_FAILED("OUT_OF_MEMORY", Saboteur::limitAddressSpace);
 
     static final List<Injection> REPEATABLE = List.copyOf(EnumSet.range(BROKER_KILLED, LEADER_UNREACHABLE));
     static final List<Injection> CURABLE = List.copyOf(EnumSet.range(BROKER_KILLED, UNCLEAN_ELECTION));
     static final List<Injection> LASTING = List.copyOf(EnumSet.range(BROKER_LEFT_STOPPED, REASSIGNMENT_THROTTLED));
-    static final List<Injection> FURTHER = List.copyOf(EnumSet.range(FOREIGN_VOLUME, FILE_SIZE_LIMIT));
+    static final List<Injection> FURTHER = List.copyOf(EnumSet.range(FOREIGN_VOLUME, MAP_FAILED));
 
     final String kind;
     final Method method;

@@ -72,7 +72,7 @@ final class Machines implements AutoCloseable {
         return folder(node).resolve("server.properties");
     }
 
-    private String controllerAddress(int node) {
+    String controllerAddress(int node) {
         return "127.0.0.1:" + (basePort + 20 + node);
     }
 

@@ -1,22 +1,34 @@
 package kraftaudit.audit.drill;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Injects the faults of {@link Injection} into a testbed. Each method returns when the trouble has had time to show. */
 final class Saboteur {
     private static final int TROUBLE_MS = 9_000;
+    private static final String TIMED_OUT = "due to request timeout";
 
     private final Testbed bed;
     private final Machines machines;
@@ -124,7 +136,32 @@ final class Saboteur {
         return limit("fsize=8000000");
     }
 
+    /** The process may grow by 300 MB, and the index of a new segment is larger than that. */
+    Damage limitAddressSpace() throws Exception {
+        int node = broker();
+        String pid = "$(cat " + machines.folder(node) + ".pid)";
+        machines.run(node, "prlimit --pid " + pid + " --as=$(($(cut -d' ' -f1 /proc/" + pid + "/statm) * 4096 + 300000000))");
+        bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.ORDERS), "segment.index.bytes", "1000000000");
+        return fatal(node, () -> { });
+    }
+
     // ---- the network ----
+
+    /** The broker still reaches the controllers, and clients still reach it. */
+    Damage blockReplication() throws Exception {
+        int node = broker();
+        bed.relay.cut((caller, callee) -> callee == node);
+        Thread.sleep(4_000);
+        return lasting(List.of(node), this::mend);
+    }
+
+    Damage takePort() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        ServerSocket other = new ServerSocket(bed.clientPort(node), 1, InetAddress.getLoopbackAddress());
+        machines.start(node);
+        return fatal(node, other::close);
+    }
 
     /** @param bothWays whether its own calls are dropped as well as those to it */
     Damage cutOff(int node, boolean bothWays) throws Exception {
@@ -132,9 +169,15 @@ final class Saboteur {
         return lasting(List.of(node), this::mend);
     }
 
+    /** A quorum can cope with a delay, so the delay grows until Kafka logs that a request has timed out. */
     Damage slowNetwork() throws Exception {
-        bed.relay.delay(800);
-        Thread.sleep(TROUBLE_MS);
+        long before = bed.logged(TIMED_OUT);
+        int delayMs = 800;
+        do {
+            bed.relay.delay(delayMs);
+            Thread.sleep(TROUBLE_MS);
+            delayMs += 200;
+        } while (bed.logged(TIMED_OUT) == before);
         return lasting(List.of(), this::mend);
     }
 
@@ -164,6 +207,15 @@ final class Saboteur {
         remount(node, "ro");
         machines.start(node);
         return fatal(node, () -> remount(node, "rw"));
+    }
+
+    /** As after a restore by another user. The process is started without root's right to ignore permissions. */
+    Damage changeOwner() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        machines.run(node, "chown -R 65534 " + machines.data(node)
+            + " && setpriv --bounding-set=-dac_override $KAFKA/bin/kafka-server-start.sh -daemon $CONFIG");
+        return fatal(node, () -> machines.run(node, "chown -R 0 " + machines.data(node)));
     }
 
     Damage pullSecondDisk() throws Exception {
@@ -292,6 +344,23 @@ final class Saboteur {
         bed.stop(node);
         bed.clients.admin().unregisterBroker(node).all().get();
         return lasting(List.of(node), () -> { });
+    }
+
+    /** Once the cluster has an ACL, it is no longer open to everyone, and that includes its own brokers. */
+    Damage addFirstAcl() throws Exception {
+        AclBinding acl = new AclBinding(new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+            new AccessControlEntry("User:ANONYMOUS", "*", AclOperation.ALTER, AclPermissionType.ALLOW));
+        Admin controller = Admin.create(Map.of("bootstrap.controllers", machines.controllerAddress(leader())));
+        controller.createAcls(List.of(acl)).all().get();
+        return lasting(List.of(), () -> {
+            try (controller) {
+                controller.deleteAcls(List.of(acl.toFilter())).all().get();
+            }
+            for (int node : bed.brokers()) {
+                bed.stop(node);
+            }
+            bed.start(bed.brokers());
+        });
     }
 
     Damage throttleReassignment() throws Exception {

@@ -46,7 +46,10 @@ final class Testbed implements AutoCloseable {
     private final Set<Integer> killed = new TreeSet<>();
 
     /** What a fault requires of the cluster. */
-    enum Need { SEPARATE, THREE_VOTERS, STATIC_QUORUM, RELAY, VOLUMES, TWO_DISKS, SNAPSHOTS, SCRAM, TLS }
+    enum Need {
+        SEPARATE, THREE_VOTERS, STATIC_QUORUM, RELAY, REPLICATION_RELAY, VOLUMES, TWO_DISKS, SNAPSHOTS, SCRAM, TLS,
+        AUTHORIZER
+    }
 
     Testbed(Installation kafka, Set<Need> needs, Random random, Path work, int basePort) {
         this.needs = Set.copyOf(needs);
@@ -98,6 +101,10 @@ final class Testbed implements AutoCloseable {
         return basePort + 99;
     }
 
+    int clientPort(int broker) {
+        return basePort + broker;
+    }
+
     Path secondDisk(int node) {
         return machines.folder(node).resolve("data2");
     }
@@ -146,12 +153,24 @@ final class Testbed implements AutoCloseable {
         if (brokers().contains(node) && (needs.contains(Need.SCRAM) || needs.contains(Need.TLS))) {
             secure(node, settings);
         }
+        if (brokers().contains(node) && needs.contains(Need.REPLICATION_RELAY)) {
+            settings.putIfAbsent("advertised.listeners", settings.getProperty("listeners").replaceFirst(",CONTROLLER.*", ""));
+            secure(node, settings);
+            listenBehindRelay(node, basePort + 60 + node, settings);
+        }
+        if (needs.contains(Need.AUTHORIZER)) {
+            settings.putAll(Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found", "true"));
+        }
         if (machines.layout().controllers().contains(node) && needs.contains(Need.RELAY)) {
-            int port = basePort + 20 + node;
-            settings.put("listeners", settings.getProperty("listeners").replace(":" + port, ":" + (port + 20)));
-            relay.serve(node, port, port + 20);
+            listenBehindRelay(node, basePort + 20 + node, settings);
         }
         machines.write(node, settings);
+    }
+
+    private void listenBehindRelay(int node, int port, Properties settings) throws IOException {
+        settings.put("listeners", settings.getProperty("listeners").replace(":" + port, ":" + (port + 20)));
+        relay.serve(node, port, port + 20);
     }
 
     /** The brokers replicate over a listener of their own. */
@@ -217,9 +236,21 @@ final class Testbed implements AutoCloseable {
     }
 
     private long finishedStarts(int node) throws IOException {
+        return logged(node, "Kafka Server started");
+    }
+
+    /** How many lines of all text logs have some words. */
+    long logged(String words) throws IOException {
+        long lines = 0;
+        for (int node : nodes()) {
+            lines += logged(node, words);
+        }
+        return lines;
+    }
+
+    private long logged(int node, String words) throws IOException {
         Path log = machines.folder(node).resolve("logs/server.log");
-        return Files.exists(log) ? Files.readString(log).lines().filter(line -> line.contains("Kafka Server started")).count()
-            : 0;
+        return Files.exists(log) ? Files.readString(log).lines().filter(line -> line.contains(words)).count() : 0;
     }
 
     /** Kills the node if it hangs. */
@@ -299,11 +330,18 @@ final class Testbed implements AutoCloseable {
     /** Running {@code collect} itself would take longer than the fault. Like it, this asks the kernel who holds the lock. */
     private static String notes(Path directory, Instant begun) throws IOException {
         Path file = directory.resolve(".lock");
-        String inode = Files.exists(file) ? ":" + Files.getAttribute(file, "unix:ino") + " " : "none";
-        String lock = Files.readAllLines(Path.of("/proc/locks")).stream().filter(line -> line.contains(inode)).findFirst()
+        String id = Files.exists(file) ? lockId(file) : "none";
+        String lock = Files.readAllLines(Path.of("/proc/locks")).stream().filter(line -> line.contains(id)).findFirst()
             .map(line -> "held by process " + line.split(" +")[4]).orElse("free");
         return "kraft-audit collect 1\nhost benchmark\ndirectory %s\n at %s\n lock %s\n at %s\n lock %s\n"
             .formatted(directory, begun, lock, Instant.now().truncatedTo(ChronoUnit.SECONDS), lock);
+    }
+
+    /** Device and inode, as in /proc/locks. Files on two volumes can have the same inode. */
+    private static String lockId(Path file) throws IOException {
+        long device = (Long) Files.getAttribute(file, "unix:dev");
+        return " %02x:%02x:%s ".formatted(device >> 8 & 0xfff, device & 0xff | device >> 12 & 0xfff00,
+            Files.getAttribute(file, "unix:ino"));
     }
 
     @Override
