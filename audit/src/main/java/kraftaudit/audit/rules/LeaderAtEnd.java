@@ -20,6 +20,7 @@ import kraftaudit.audit.start.StartRules;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
@@ -139,10 +140,10 @@ final class LeaderAtEnd {
                 + "anything until there is a leader."));
         }
         return failing
-            .because("Their quorum-state files show one election after another. No vote reaches a majority, so the controllers "
-                + "probably cannot connect to each other.")
+            .because("Their quorum-state files show one election after another. The files do not show whether the controllers "
+                + "cannot connect to each other, or answer too slowly.")
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look in server.log for failed connections, "
-                + "authentication or TLS between the controllers, and correct their listeners and credentials. Kafka's tools "
+                + "authentication or TLS between the controllers, and for requests that time out. Kafka's tools "
                 + "cannot change anything without a leader. Do not format a controller."));
     }
 
@@ -172,11 +173,23 @@ final class LeaderAtEnd {
         Optional<Object> refusal = refusal(NextStart.of(analysis), quorum);
         Object rootCause = refusal.isEmpty() ? Liveness.LOST_TAIL
             : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));
-        return Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
+        Assessment noLeader = Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because((quorum.voters().size() == 1 ? "Only that voter can become the leader. "
                 : "A leader needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Until there is one, no broker is fenced and no partition gets a new leader.")
             .needs(Action.start(quorum.down()));
+        List<Integer> unfenced = unfenced(analysis, nodes);
+        if (unfenced.isEmpty()) {
+            return noLeader;
+        }
+        return noLeader.because(IncidentWords.sentence(nodes.name(unfenced) + Names.verb(unfenced.size(), "is", "are")
+            + " down too")).needs(Action.start(unfenced));
+    }
+
+    /** The brokers that went down with the quorum or after it. No record says so, and so no other diagnosis does. */
+    private static List<Integer> unfenced(Analysis analysis, Nodes nodes) {
+        return nodes.brokers().stream().filter(id -> nodes.liveness(id).isKnownDown() && !nodes.quorum().down().contains(id))
+            .filter(id -> analysis.replicas().node(id).filter(copy -> copy.phase() == Broker.Phase.ONLINE).isPresent()).toList();
     }
 }

@@ -124,21 +124,28 @@ final class QuorumChecks {
                 + " lists " + English.and(configured) + ", but the quorum consists of " + English.and(known)
                 + (settings.isController() ? ", so a leader without the metadata can be elected" : ""), fix));
         }
-        return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, node, settings))
+        return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, controllers(settings)))
             .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
     }
 
-    /** Whether the addresses have worked: the broker is online, votes arrive, or a process that had them has registered. */
-    private static boolean isForwarded(Analysis analysis, BrokerCopy node, ServerSettings settings) {
-        if (node.changing() && node.phase() == Broker.Phase.ONLINE || QuorumSigns.atEnd(analysis).isTooSlow()) {
+    /**
+     * Whether the addresses have worked for any node: a broker that has them is online, votes arrive, or a process that had them
+     * has registered. A controller of Kafka 3 does not log its settings, so the evidence often comes from a broker.
+     */
+    private static boolean isForwarded(Analysis analysis, List<String> addresses) {
+        boolean brokerIsOnline = analysis.settings().entrySet().stream()
+            .filter(ofNode -> controllers(ofNode.getValue()).equals(addresses))
+            .flatMap(ofNode -> analysis.replicas().node(ofNode.getKey()).stream())
+            .anyMatch(node -> node.changing() && node.phase() == Broker.Phase.ONLINE);
+        if (brokerIsOnline || QuorumSigns.atEnd(analysis).isTooSlow()) {
             return true;
         }
         Set<String> registered = analysis.end().stream().flatMap(end -> Stream.of(Kind.CONTROLLER, Kind.BROKER)
             .flatMap(end::entities))
             .map(registration -> registration.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
-        return analysis.textLogs().ofNode(node.id()).stream().flatMap(log -> log.processes().stream())
+        return analysis.textLogs().nodes().stream().flatMap(log -> log.processes().stream())
             .filter(process -> process.incarnations().stream().anyMatch(registered::contains))
-            .anyMatch(process -> process.settings().map(QuorumChecks::controllers).equals(Optional.of(controllers(settings))));
+            .anyMatch(process -> process.settings().map(QuorumChecks::controllers).equals(Optional.of(addresses)));
     }
 
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */

@@ -51,6 +51,11 @@ class EndStateTest {
     }
 
     @Test
+    void addressesThatWorkForABrokerAreRightForTheControllers() throws Exception {
+        assertEquals(List.of(), typedDiagnoses(audit(input("forwarded-controller-ports"))));
+    }
+
+    @Test
     void aRemovedBrokerKeepsItsReplicas() throws Exception {
         JsonNode audit = audit(input("replicas-on-removed-broker"));
         assertEquals(List.of("AT_RISK ADMIN_ACTION [4]"), typedDiagnoses(audit));

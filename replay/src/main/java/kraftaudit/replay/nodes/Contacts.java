@@ -110,16 +110,29 @@ final class Contacts {
             && call.failed().peer() == peer && call.goesOnAt(time));
     }
 
-    /** Calls between two controllers that were sent soon after a time and got no answer, while the second answered others. */
-    Optional<FailedCalls> timeoutsAfter(int node, int other, long time) {
-        if (othersMiss(other, node, time + REPEATED_WITHIN_MS)) {
+    /**
+     * The calls that show a leader to be cut off when it resigned, while its successor answered the others: those between the two
+     * that were sent soon afterwards and got no answer, or else those of several nodes to the leader until then.
+     */
+    Optional<FailedCalls> timeoutsAround(int leader, int successor, long resigned) {
+        if (othersMiss(successor, leader, resigned + REPEATED_WITHIN_MS)) {
             return Optional.empty();
         }
-        return all.stream().filter(call -> call.caller() == node && call.failed().peer() == other
-                || call.caller() == other && call.failed().peer() == node).map(Call::failed)
+        return all.stream().filter(call -> call.caller() == leader && call.failed().peer() == successor
+                || call.caller() == successor && call.failed().peer() == leader).map(Call::failed)
             .filter(failed -> failed.purpose() == Purpose.QUORUM && failed.timedOut())
-            .filter(failed -> failed.last().millis() > time + SENT_AFTER_MS && failed.first().millis() < time + SOON_MS)
-            .findFirst();
+            .filter(failed -> failed.last().millis() > resigned + SENT_AFTER_MS && failed.first().millis() < resigned + SOON_MS)
+            .findFirst().or(() -> missedByOthers(leader, resigned));
+    }
+
+    /** Nobody has to call a former leader that finds its successor by itself, so there may be no later calls. */
+    private Optional<FailedCalls> missedByOthers(int leader, long time) {
+        List<Call> timeouts = all.stream().filter(call -> call.isToController() && call.failed().timedOut())
+            .filter(call -> call.failed().peer() >= 0 && call.goesOnAt(time)).toList();
+        boolean onlyToLeader = timeouts.stream().allMatch(call -> call.failed().peer() == leader && call.caller() != leader);
+        long fetchers = timeouts.stream().filter(call -> call.failed().purpose() == Purpose.QUORUM).map(Call::caller).distinct()
+            .count();
+        return timeouts.stream().map(Call::failed).findFirst().filter(any -> onlyToLeader && fetchers > 1);
     }
 
     /** Whether a node's own calls to other voters began to fail during an election, or soon after it. */

@@ -25,8 +25,8 @@ import kraftaudit.replay.crash.Liveness;
  */
 public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer> campaigning, List<Integer> forgetful, int epoch,
                           int lastEpoch, List<Integer> silent, List<Term> shortTerms) {
-    /** Most elections succeed within three attempts, and the last voter of an orderly shutdown makes a few more. */
-    private static final int LONG_CAMPAIGN = 10;
+    /** Most elections succeed within three attempts. */
+    private static final int LONG_CAMPAIGN = 4;
     /** Terms that are further apart are not one struggle. */
     private static final long NEXT_TERM_MS = 5 * 60_000;
 

@@ -47,7 +47,7 @@ final class Stalls {
     Absence ofLeader(Absence open, NodeLog log, int successor) {
         Optional<FailedCalls> timeouts = resignation(open.lostTerm().orElseThrow(), log)
             .filter(event -> !isStruggle(event.first().millis()))
-            .flatMap(event -> contacts.timeoutsAfter(open.node(), successor, event.first().millis()));
+            .flatMap(event -> contacts.timeoutsAround(open.node(), successor, event.first().millis()));
         return lateResignation(open, log).or(() -> timeouts.map(calls -> open.shownAs(CauseKind.CUT_OFF, calls))).orElse(open);
     }
 
@@ -75,11 +75,12 @@ final class Stalls {
         boolean silentSince = log.last().millis() - seen.time() <= NodeStates.SAME_MOMENT_MS;
         boolean leftBehind = !terms.isEmpty()
             && Math.min(seen.noted(), terms.get(terms.size() - 1).last()) - seen.time() >= BEHIND_MS;
+        Optional<FailedCalls> refusals = contacts.refusals(open.node(), seen.time());
         return switch (seen.process()) {
             case STOPPED -> Optional.of(open.as(CauseKind.KILLED));
-            case RUNNING -> Optional.of(open.as(CauseKind.FROZEN)).filter(any -> silentSince && leftBehind);
-            case UNKNOWN -> contacts.refusals(open.node(), seen.time()).filter(any -> silentSince)
-                .map(calls -> open.shownAs(CauseKind.KILLED, calls));
+            // A frozen process keeps its ports open.
+            case RUNNING -> Optional.of(open.as(CauseKind.FROZEN)).filter(any -> silentSince && leftBehind && refusals.isEmpty());
+            case UNKNOWN -> refusals.filter(any -> silentSince).map(calls -> open.shownAs(CauseKind.KILLED, calls));
         };
     }
 

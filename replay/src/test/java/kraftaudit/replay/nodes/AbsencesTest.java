@@ -133,6 +133,7 @@ class AbsencesTest {
         KILLED    | STOPPED | 11 80 fetch
         NOT_SHOWN | STOPPED | 11 20 fetch
         FROZEN    | RUNNING | 11 80 fetch
+        NOT_SHOWN | RUNNING | 11 80 fetch; 12 92 refused; 12 95 refused
         CUT_OFF   | RUNNING | 11 93 fetch; 11 97 fetch
         CUT_OFF   | UNKNOWN | 11 93 fetch; 11 97 fetch
         KILLED    | UNKNOWN | 11 80 fetch; 12 92 refused; 12 95 refused
@@ -212,6 +213,19 @@ class AbsencesTest {
             new Term(2, 2, at(94), at(end), OptionalLong.empty(), true)),
             logs("2 92 fetch; 1 93 resigned; " + lines + "; 11 " + end + " idle"), Map.of());
         assertEquals(List.of(expected), absences.lostLeads().stream().map(absences::reach).toList());
+    }
+
+    /** Controller 1 resigns at second 93, and nobody calls it afterwards. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        CUT_OFF | 2 92 fetch; 3 92 fetch
+                | 2 92 fetch
+                | 2 92 fetch; 3 92 fetch; 11 92 third
+        """)
+    void aRunningLeaderThatOnlyTheOthersMissIsCutOff(CauseKind expected, String lines) {
+        Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
+            new Term(2, 2, at(94), at(105), OptionalLong.empty(), true)), logs(lines + "; 1 93 resigned; 11 105 idle"), Map.of());
+        assertEquals(Stream.ofNullable(expected).toList(), absences.lostLeads().stream().map(Absence::cause).toList());
     }
 
     /** Broker 11 goes on until second 105. */
