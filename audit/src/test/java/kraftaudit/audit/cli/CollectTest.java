@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -86,6 +90,19 @@ class CollectTest {
         assertFalse(new String(ended.out(), StandardCharsets.ISO_8859_1).contains("CANARY"));
         assertTrue(Ran.run("logs", folder.resolve("out.tar").toString()).flat().contains("answered FETCH with A_B"));
         assertEquals(1, collect(command, "--logs", node.toString(), node.toString()).code(), "a folder without text logs");
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    @EnabledOnOs(OS.LINUX)
+    void notesWhichProcessHoldsTheLock(List<String> command) throws Exception {
+        Path data = node.resolve("node1");
+        String held = " lock held by process " + ProcessHandle.current().pid() + "\n";
+        try (FileChannel lock = FileChannel.open(data.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lock.lock();
+            assertTrue(new String(collect(command, data.toString()).out(), StandardCharsets.ISO_8859_1).contains(held));
+        }
+        assertFalse(new String(collect(command, data.toString()).out(), StandardCharsets.ISO_8859_1).contains(" lock held"));
     }
 
     private static boolean has(String command) {

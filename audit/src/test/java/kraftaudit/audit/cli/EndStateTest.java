@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,16 @@ class EndStateTest {
     @Test
     void addressesThatWorkForABrokerAreRightForTheControllers() throws Exception {
         assertEquals(List.of(), typedDiagnoses(audit(input("forwarded-controller-ports"))));
+    }
+
+    @Test
+    void aBrokerThatWentDownWithTheQuorumGetsItsStart(@TempDir Path folder) throws Exception {
+        String nodes = CausesTest.input(folder, "forwarded-controller-ports");
+        for (String node : List.of("node1", "node2", "node11")) {
+            Path notes = Path.of(nodes, node, "data/kraft-audit-collect.txt");
+            Files.writeString(notes, Files.readString(notes).replaceAll("held by process \\d+", "free"));
+        }
+        assertHas(audit(nodes).get("diagnoses").toString(), "The quorum has no leader", "Broker 11 is down too.");
     }
 
     @Test
