@@ -220,7 +220,7 @@ class HalfCopiedTest {
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);
-        assertTrue(report.contains("No majority of the voters was copied"), report);
+        assertTrue(report.contains("The copies lack a majority of the voters"), report);
         assertTrue(report.contains("node2: empty folder: nothing was copied to it"), report);
     }
 

@@ -49,7 +49,7 @@ final class ClusterFacts {
         return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
             String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
             return new NodeAnswer("Size", size, "`kraft-audit changes` lists what happened in "
-                + (from.offset() == 0 ? "the " + age + " since its first start" : "the last " + age));
+                + (from.offset() == 0 ? "the " + age + " since the cluster was created" : "the last " + age));
         });
     }
 
@@ -60,7 +60,7 @@ final class ClusterFacts {
         if (quorum.voters().isEmpty()) {
             open.put("the quorum still has a leader", "the voters are unknown");
         } else if (quorum.hasNoLeader()) {
-            open.put("the quorum elects a leader again", "too few voters were left when the copies were taken");
+            open.put("the quorum will elect a leader again", "too few voters were running when the copies were taken");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
             open.put("the nodes are still running", "only a copy by `kraft-audit collect` shows running processes");
@@ -69,7 +69,7 @@ final class ClusterFacts {
             open.put("every replica is on a registered broker", "the copies do not show all brokers");
         }
         if (end.outOfSync() > 0) {
-            open.put("all replicas catch up", Names.count(end.outOfSync(), "partition")
+            open.put("all replicas will catch up", Names.count(end.outOfSync(), "partition")
                 + Names.verb(end.outOfSync(), "has", "have") + " a replica out of sync");
         }
         if (!end.unchecked().isEmpty()) {
@@ -77,6 +77,6 @@ final class ClusterFacts {
                 + Names.nodes("broker", end.unchecked()));
         }
         return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Not shown",
-            "whether " + English.and(List.copyOf(open.keySet())), String.join("; ", open.values())));
+            "whether " + String.join(", and whether ", open.keySet()), String.join("; ", open.values())));
     }
 }

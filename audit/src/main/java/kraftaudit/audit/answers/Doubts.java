@@ -73,18 +73,21 @@ final class Doubts {
         boolean perhaps = history.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains));
         if (perhaps) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "No majority of the voters was copied: no copy is known to be that "
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies lack a majority of the voters: no copy is known to "
+                + "be that "
                 + "of " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
         String voters = Stream.concat(recovery.present().stream().map(Voter::id), missing.stream()).distinct().sorted()
             .map(String::valueOf).collect(Collectors.joining(","));
         List<Action> copyOrRecover = List.of(
             Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it."),
-            Action.of(Action.Type.CHECK, "Only if the disks of a majority of the controllers are gone, recover the quorum from "
+            Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, and only then, recover the "
+                + "quorum from "
                 + "these copies. Do not format a controller again: the brokers would rename their partition folders to *-stray.")
                 .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "No majority of the voters was copied: the files of " + controllers
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies lack a majority of the voters: the files of "
+                + controllers
                 + " are missing.").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
         }
         return Assessment.of(Urgency.AT_RISK, MAJORITY, "No controller was copied, so the files cannot show whether the quorum "

@@ -49,7 +49,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         Optional<String> loose = history.main().filter(branch -> !branch.undecidedBeforeGaps().isEmpty())
             .map(Undecided::beforeGaps);
         if (things.isEmpty() && loose.isPresent()) {
-            return new Undecided(List.of(loose.get()), "a copy that holds the records after them may decide it");
+            return new Undecided(List.of(loose.get()), "a copy that holds the records after them may show what was committed");
         }
         loose.ifPresent(things::add);
         return new Undecided(things, unused(history).map(why -> "--high-watermark " + why).orElseGet(() ->
@@ -89,16 +89,16 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
     /** Names only what can help: a voter whose copy is here has nothing more to tell. */
     private static String wouldDecide(CaptureHistory history, Recovery recovery, Optional<StoppedAnswer> stopped) {
         if (stopped.isPresent()) {
-            return "--stopped decides " + (stopped.get().provenEndThen() >= history.main().get().held().endOffset() ? "it"
-                : "more")
-                + ", if the nodes were stopped when copied";
+            return "if the nodes were stopped when you copied them, add --stopped to learn "
+                + (stopped.get().provenEndThen() >= history.main().get().held().endOffset() ? "" : "more about ")
+                + "what was committed";
         }
         if (!recovery.missing().isEmpty()) {
             return (recovery.missing().size() == 1 ? "a copy of voter " : "copies of voters ")
-                + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may decide it";
+                + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may show what was committed";
         }
         if (BeyondCopies.of(history, recovery).isPresent()) {
-            return "complete copies may decide it";
+            return "complete copies may show what was committed";
         }
         Branch main = history.main().get();
         if (main.held().isEmpty() || main.provenEnd() < main.held().startOffset() || !main.held().gaps().isEmpty()) {
@@ -106,8 +106,8 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         }
         long end = main.held().endOffset();
         int epoch = main.held().lastEpoch().getAsInt();
-        return "at the end of the log" + (history.options().highWatermark().isPresent() ? "" : "; --high-watermark " + end + "@"
-            + epoch + " decides it, if kafka-metadata-quorum showed " + end + " in epoch " + epoch);
+        return "at the end of the log" + (history.options().highWatermark().isPresent() ? "" : "; if kafka-metadata-quorum "
+            + "showed high watermark " + end + " in epoch " + epoch + ", add --high-watermark " + end + "@" + epoch);
     }
 
     /** This answer, with rules that could not be decided, and with what followed a log that is not complete here. */
@@ -123,7 +123,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
             all.add(words(rules));
         }
         return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14" : "--details says why"
-            : cut ? reason + "; F14 tells about the later ones" : reason, rules);
+            : cut ? reason + "; see F14 for the later records" : reason, rules);
     }
 
     private static String words(List<String> rules) {

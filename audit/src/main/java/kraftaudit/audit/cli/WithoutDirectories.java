@@ -81,7 +81,7 @@ final class WithoutDirectories {
         page.line(0, 0, switch (hasUnused && answer == SettingsAlone.Answer.NO_OBSTACLE ? SettingsAlone.Answer.UNKNOWN : answer) {
             case REFUSED -> "Kafka will not start with these settings.";
             case IMPAIRED -> "Each node accepts its settings, but the cluster will not work as it should.";
-            case UNKNOWN -> "Nothing that could be examined of these settings keeps Kafka from starting.";
+            case UNKNOWN -> "As far as they could be checked, these settings do not keep Kafka from starting.";
             case NO_OBSTACLE -> "Nothing in these settings keeps Kafka from starting.";
         }).blank();
         alone.nodes().stream().filter(node -> !node.acceptance().refusals().isEmpty()).forEach(node -> {

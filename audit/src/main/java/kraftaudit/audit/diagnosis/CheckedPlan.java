@@ -37,7 +37,8 @@ final class CheckedPlan {
             case SPLITS_QUORUM -> "the steps that were found could split the quorum";
         };
         String copies = brokers.isEmpty() ? "every controller" : "every node, and above all of " + nodes.name(brokers);
-        return Action.of(Type.HOLD, "Start no node that is down: " + reason + ". Stop all nodes, and repeat this with the whole "
+        return Action.of(Type.HOLD, "Do not start any node that is down: " + reason + ". Stop all nodes, and repeat this with "
+            + "the whole "
             + "log directories of " + copies + ". If the answer stays the same, keep those copies as a backup before you start "
             + "any node.").tool("plan", "--stopped");
     }

@@ -18,6 +18,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
@@ -131,16 +132,26 @@ final class Group {
         Optional<String> rule = first.finding().map(Finding::ruleId);
         List<Member> alike = ranked.stream().filter(member -> member.finding().map(Finding::ruleId).equals(rule)
             && member.assessment().urgency() == lead.urgency() && member.assessment().role() == lead.role()).toList();
-        List<Integer> others = alike.stream().flatMap(member -> member.assessment().nodes().stream())
+        // A sentence that all members share is about the cluster, and singles out no node.
+        List<Integer> others = alike.stream().map(Member::assessment).filter(one -> !one.summary().equals(lead.summary()))
+            .flatMap(one -> one.nodes().stream())
             .filter(node -> !lead.nodes().contains(node)).distinct().sorted().toList();
         boolean onlyByRule = rule.equals(Optional.of(lead.rootCause()));
         if (!others.isEmpty()) {
             boolean same = !onlyByRule
                 || alike.stream().flatMap(member -> member.finding().stream()).map(Finding::found).distinct().count() <= 1;
-            return (same ? " The same goes for " : " Something similar shows on ") + names.apply(others) + ".";
+            return " " + IncidentWords.sentence(alsoOn(names.apply(others), others.size(), lead.urgency(), same));
         }
         long further = alike.stream().flatMap(member -> member.finding().stream()).mapToLong(Finding::count).sum() - 1;
-        return further > 0 && onlyByRule ? " It also shows in " + Names.count(further, "more place") + "." : "";
+        return further > 0 && onlyByRule ? " The audit found this in " + Names.count(further, "more place") + "." : "";
+    }
+
+    private static String alsoOn(String nodes, int count, Urgency urgency, boolean same) {
+        if (!same) {
+            return nodes + Names.verb(count, "has", "have") + " a similar problem";
+        }
+        return urgency == Urgency.ACT_NOW ? "the same goes for " + nodes
+            : nodes + Names.verb(count, "is", "are") + " affected too";
     }
 
     private static List<String> why(List<Assessment> all) {

@@ -109,8 +109,9 @@ final class QuorumFaults {
                 NOT_KAFKA, scene.compare(Type.FOLLOW_UP), scene.dump());
             case "E07" -> new Fault("The votes with which " + scene.leaderName() + " became leader do not add up.", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
-            case "E08" -> new Fault("When " + scene.leaderName() + " became leader, it used another list of voters than the log "
-                + "has.", "Either controller.quorum.voters was changed, or the controller had missed a change of the voters. "
+            case "E08" -> new Fault("When " + scene.leaderName() + " became leader, its list of voters differed from the one "
+                + "in the log.", "Either controller.quorum.voters was changed, or the controller had missed a change of the "
+                + "voters. "
                 + "Controllers with different lists can elect two leaders.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "If controller.quorum.voters is set, check that it is the same on all "
                     + "of them."), scene.compare(Type.FOLLOW_UP));
@@ -195,8 +196,8 @@ final class QuorumFaults {
                 NOT_KAFKA, review, scene.dump());
             case "V22" -> new Fault("The voters were set by hand " + scene.place() + ", and not by a leader.",
                 "That is how a quorum is recovered after it has lost its majority. Committed records that the chosen copy "
-                    + "lacked were lost.", Action.of(Type.FOLLOW_UP, "If the recovery of " + scene.votersName() + " was yours, "
-                    + "keep its manifest.json with the case. Otherwise find out who replaced the metadata log."));
+                    + "lacked were lost.", Action.of(Type.FOLLOW_UP, "If you recovered " + scene.votersName() + " yourself, "
+                    + "keep the recovery's manifest.json with the case. Otherwise find out who replaced the metadata log."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -212,7 +213,7 @@ final class QuorumFaults {
                     + "a new one with the same --initial-controllers as the others."), scene.compare(Type.FOLLOW_UP));
             case "I08" -> new Fault("The controllers disagree about who the voters are, so they can elect two leaders.",
                 "controller.quorum.voters is different on " + scene.nodeName() + " than on another node.",
-                Action.of(Type.HOLD, "Start no node until controller.quorum.voters is the same on " + scene.nodeName()
+                Action.of(Type.HOLD, "Do not start any node until controller.quorum.voters is the same on " + scene.nodeName()
                     + " and all the others."));
             default -> ofVersions(scene);
         };
@@ -306,7 +307,8 @@ final class QuorumFaults {
             case "R03" -> new Fault("Two unrelated metadata logs have the same cluster id.",
                 "Controllers were formatted again with the old id, or two quorums were formatted at once (KAFKA-19489). Test "
                     + "clusters with a fixed id look the same.",
-                Action.of(Type.HOLD, "Start no node and restart no broker: a new quorum overwrites the old metadata on the "
+                Action.of(Type.HOLD, "Do not start any node, and do not restart any broker: a new quorum overwrites the old "
+                    + "metadata on the "
                     + "brokers."), Action.of(Type.CHECK, "Find out which log belongs to the cluster. If any of "
                     + scene.votersName() + " were formatted again, stop them and recover from a copy of the old log.")
                     .tool("compare", ""));

@@ -98,7 +98,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     }
 
     Action holdAll() {
-        return Action.of(Type.HOLD, "Start no node that is down, and keep every copy.");
+        return Action.of(Type.HOLD, "Do not start any node that is down, and keep every copy.");
     }
 
     Action compare(Type type) {

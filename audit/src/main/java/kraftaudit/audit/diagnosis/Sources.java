@@ -172,7 +172,7 @@ public final class Sources {
             }
         }
         return whole.isEmpty() ? "Nothing could be examined."
-            : "No problem found in " + (partly ? "what was examined of the " : "the ") + English.and(whole) + ".";
+            : "No problem found in " + (partly ? "the examined parts of the " : "the ") + English.and(whole) + ".";
     }
 
     /** Rows of a name and its words: what was examined, what was not, and the one thing to add. */

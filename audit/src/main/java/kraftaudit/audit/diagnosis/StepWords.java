@@ -95,8 +95,8 @@ final class StepWords {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : "Write the repair" + (who.isEmpty() || pods.isPresent() ? "" : ", and copy its folder to " + who)
-                + ". It deletes nothing, and --dry-run shows what it would do.";
+                : "Write the repair script" + (who.isEmpty() || pods.isPresent() ? "" : ", and copy its folder to " + who)
+                + ". The script deletes nothing, and its --dry-run option shows what it would do.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();

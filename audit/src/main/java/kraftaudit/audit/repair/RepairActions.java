@@ -57,8 +57,8 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. The script writes them to files in OLD, which you can read "
-            + "with kafka-dump-log.sh --print-data-log.";
+        String text = "Save the messages that Kafka cannot keep. The script writes them to the folder that you set as OLD, "
+            + "where kafka-dump-log.sh --print-data-log can read them.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
@@ -73,12 +73,13 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Let only the complete replicas of " + Names.count(repair.batch().elections().size(), "partition") + " lead. "
-                + "This adds one batch to the metadata log, and switches unclean leader election off for "
+            : "Let Kafka elect only complete replicas as leaders for " + Names.count(repair.batch().elections().size(),
+                "partition")
+                + ". The script adds one batch to the metadata log, and switches unclean leader election off for "
                 + (repair.batch().topics().size() == 1 ? "the topic." : "those topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
-            "Block Kafka, so that it cannot start without the repair."
+            "Block Kafka from starting until the repair is in place."
             + (controllers.size() > 1 ? " Finish this step on all of them before you go on." : ""), List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
@@ -119,8 +120,8 @@ public final class RepairActions {
         String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
         switch (hold.obstacle()) {
             case LOGS_UNKNOWN -> {
-                keepStopped(hold, "you have repeated the audit with the partition logs of " + who + ". A crash can leave a log "
-                    + "short or with holes, and Kafka does not compare the replicas before it elects one.");
+                keepStopped(hold, "you have repeated the audit with the partition logs of " + who + ". A crash can cut a log "
+                    + "short or leave gaps in it, and Kafka elects a leader without comparing the replicas.");
                 askForLogs(hold.nodes());
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
@@ -146,7 +147,7 @@ public final class RepairActions {
         keepStopped(hold, "the repair is done.");
         String stopped = Stream.concat(cluster.down().stream(), hold.nodes().stream()).distinct().sorted().map(String::valueOf)
             .collect(Collectors.joining(","));
-        actions.add(Action.of(Type.CHECK, "Copy all nodes again, and get the repair from the new copies.")
+        actions.add(Action.of(Type.CHECK, "Copy all nodes again, and run this command on the new copies to get the repair plan.")
             .tool("plan", "--stopped=" + stopped));
     }
 

@@ -162,8 +162,8 @@ final class IncidentAssessments {
         boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
         if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began earlier, because a broker is fenced only after broker.session.timeout.ms (9 s by "
-                + "default).");
+            why.add("The trouble began earlier than that, because Kafka waits for broker.session.timeout.ms (9 s by default) "
+                + "before it fences a broker.");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add("It ended at " + TimeWords.second(incident.until().timestamp()) + ": "
@@ -232,10 +232,10 @@ final class IncidentAssessments {
         }
         Set<Integer> read = logs.nodes().stream().flatMap(log -> log.nodeId().stream().boxed()).collect(Collectors.toSet());
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
-            "Read the end of server.log for the reason why it stopped, and fix that first.");
+            "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Look for a kill, a reboot or a network failure in the logs of the machine or container. Kafka logged no fatal "
-                + "error, unless it has newer logs than these.");
+            "Look for a kill, a reboot or a network failure in the logs of the machine or container. These text logs show no "
+                + "fatal error, though there may be newer logs.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

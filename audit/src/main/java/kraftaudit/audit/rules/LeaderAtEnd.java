@@ -43,16 +43,17 @@ final class LeaderAtEnd {
         }
         verdict.examined(quorum.voters().size());
         if (quorum.electionsFail()) {
-            report(verdict, Severity.IRREGULAR, input, quorum, failing(input, nodes));
+            report(verdict, Severity.IRREGULAR, input, nodes, failing(input, nodes));
         } else if (quorum.hasNoLeader() && !isShutDown(analysis, nodes) && !quorum.down().isEmpty()) {
             boolean sure = quorum.down().stream().noneMatch(id -> nodes.liveness(id) == Liveness.LOST_TAIL);
-            report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, quorum, down(analysis, nodes, sure));
+            report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, nodes, down(analysis, nodes, sure));
         } else if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
-            report(verdict, Severity.IRREGULAR, input, quorum, deserted(analysis, nodes));
+            report(verdict, Severity.IRREGULAR, input, nodes, deserted(analysis, nodes));
         } else if (quorum.hasLongCampaign() && !isShutDown(analysis, nodes)) {
-            report(verdict, Severity.NOTE, input, quorum, Assessment.of(Urgency.UNCERTAIN, LeaderAtEnd.class,
-                "The quorum may have no leader: " + campaign(quorum) + ".").about(quorum.campaigning())
-                .because("Either the other voters are down, or they cannot be reached, or they were copied earlier."));
+            report(verdict, Severity.NOTE, input, nodes, Assessment.of(Urgency.UNCERTAIN, LeaderAtEnd.class,
+                "The quorum may have no leader: " + campaign(nodes) + ".").about(quorum.campaigning())
+                .because(IncidentWords.sentence(epochs(quorum)))
+                .because("The other voters may be down or unreachable, or their copies may be older."));
         }
     }
 
@@ -70,27 +71,33 @@ final class LeaderAtEnd {
             && nodes.brokers().stream().allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY);
     }
 
-    private static void report(Verdict verdict, Severity severity, ClusterInput input, QuorumAtEnd quorum,
-        Assessment assessment) {
+    private static void report(Verdict verdict, Severity severity, ClusterInput input, Nodes nodes, Assessment assessment) {
+        QuorumAtEnd quorum = nodes.quorum();
         Where where = input.cluster().series().current().stream()
             .filter(copy -> quorum.campaigning().contains(copy.id().nodeId().orElse(-1))).findFirst()
             .flatMap(copy -> copy.scan().quorumState().map(file -> Where.file(copy.id().name(), file.file())))
             .orElse(Where.nowhere());
         String found = "the quorum " + (assessment.urgency() == Urgency.UNCERTAIN ? "may have" : "has") + " no leader: ";
-        verdict.broken(severity, where, "", "", found + reason(quorum), List.of(assessment));
+        verdict.broken(severity, where, "", "", found + (isCampaign(quorum) ? campaign(nodes) + ", and " + epochs(quorum)
+            : reason(nodes)), List.of(assessment));
     }
 
-    private static String reason(QuorumAtEnd quorum) {
-        if (quorum.electionsFail() || quorum.down().isEmpty()) {
-            return campaign(quorum);
-        }
-        return Names.nodes("voter", quorum.down()) + Names.verb(quorum.down().size(), "is", "are") + " down";
+    private static boolean isCampaign(QuorumAtEnd quorum) {
+        return quorum.electionsFail() || quorum.down().isEmpty();
     }
 
-    private static String campaign(QuorumAtEnd quorum) {
-        return Names.nodes("voter", quorum.campaigning()) + Names.verb(quorum.campaigning().size(), "has", "have")
-            + " reached epoch " + quorum.epoch() + " without electing one, and "
-            + (quorum.lastEpoch() == 0 ? "no record was ever written" : "the last record is of epoch " + quorum.lastEpoch());
+    private static String reason(Nodes nodes) {
+        List<Integer> down = nodes.quorum().down();
+        return isCampaign(nodes.quorum()) ? campaign(nodes) : nodes.name(down) + Names.verb(down.size(), "is", "are") + " down";
+    }
+
+    private static String campaign(Nodes nodes) {
+        return nodes.name(nodes.quorum().campaigning()) + " stood for election without success";
+    }
+
+    private static String epochs(QuorumAtEnd quorum) {
+        return "the elections have reached epoch " + quorum.epoch() + ", but "
+            + (quorum.lastEpoch() == 0 ? "no record was ever written" : "the last record is from epoch " + quorum.lastEpoch());
     }
 
     private static Assessment deserted(Analysis analysis, Nodes nodes) {
@@ -101,7 +108,8 @@ final class LeaderAtEnd {
             + "is running. If it is not, repeat the audit with --stopped=" + ids + " to learn whether a start is safe.");
         return Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The quorum has no leader: " + nodes.name(quorum.silent())
             + " fell silent at " + TimeWords.second(analysis.last().timestamp()) + ".").about(quorum.silent())
-            .at(analysis.last().timestamp()).because(IncidentWords.sentence("since then, " + campaign(quorum))).needs(next);
+            .at(analysis.last().timestamp())
+            .because("After that, " + campaign(nodes) + ". " + IncidentWords.sentence(epochs(quorum))).needs(next);
     }
 
     /** The times without a leader between the short terms are part of this trouble, and are not over. */
@@ -116,7 +124,7 @@ final class LeaderAtEnd {
             .blaming(new Blame(CauseKind.SLOW_NETWORK, quorum.campaigning()))
             .because("Since " + TimeWords.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
                 + "their addresses and credentials work. Each lost the lead within seconds.")
-            .because(IncidentWords.sentence(campaign(quorum)))
+            .because(IncidentWords.sentence(epochs(quorum)))
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look for delays in the network between the controllers, "
                 + "and for slow disks or overloaded machines. If the delay has to stay, raise "
                 + "controller.quorum.fetch.timeout.ms, controller.quorum.election.timeout.ms and "
@@ -133,8 +141,8 @@ final class LeaderAtEnd {
             .flatMap(problem -> problem.assessment().stream()).map(Assessment::rootCause).toList();
         Object rootCause = inSettings.isEmpty() ? LeaderAtEnd.class
             : new Assessment.Joined(Stream.concat(Stream.of(LeaderAtEnd.class), inSettings.stream()).toList());
-        Assessment failing = Assessment.of(Urgency.DOWN, rootCause, "The quorum has no leader: " + reason(quorum) + ".")
-            .about(quorum.campaigning());
+        Assessment failing = Assessment.of(Urgency.DOWN, rootCause, "The quorum has no leader: " + reason(nodes) + ".")
+            .about(quorum.campaigning()).because(IncidentWords.sentence(epochs(quorum)));
         if (!inSettings.isEmpty() || quorum.campaigning().stream().anyMatch(LoggedTrouble.explainedNodes(input)::contains)) {
             return failing.needs(Action.of(Action.Type.CHECK, "Do not format a controller. Kafka's tools cannot change "
                 + "anything until there is a leader."));
@@ -167,17 +175,16 @@ final class LeaderAtEnd {
 
     private static Assessment down(Analysis analysis, Nodes nodes, boolean sure) {
         QuorumAtEnd quorum = nodes.quorum();
-        String summary = sure ? "The quorum has no leader: " + reason(quorum) + "."
-            : "The quorum has no leader if " + nodes.name(quorum.down()) + Names.verb(quorum.down().size(), "is", "are")
-                + " down, as the files suggest.";
+        String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
+            : "The quorum may have no leader: the files suggest that " + reason(nodes) + ".";
         Optional<Object> refusal = refusal(NextStart.of(analysis), quorum);
         Object rootCause = refusal.isEmpty() ? Liveness.LOST_TAIL
             : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));
         Assessment noLeader = Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
-            .because((quorum.voters().size() == 1 ? "Only that voter can become the leader. "
-                : "A leader needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
-                + "Until there is one, no broker is fenced and no partition gets a new leader.")
+            .because((quorum.voters().size() == 1 ? "It is the only voter. "
+                : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
+                + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
             .needs(Action.start(quorum.down()));
         List<Integer> unfenced = unfenced(analysis, nodes);
         if (unfenced.isEmpty()) {

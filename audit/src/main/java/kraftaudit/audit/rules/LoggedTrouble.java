@@ -256,13 +256,13 @@ final class LoggedTrouble {
         List<String> story = LogWords.story(trouble, ids.isEmpty() ? LogWords.node(trouble.node()) : nodes.name(ids));
         String summary = English.sentences(story.subList(0, 1)) + ".";
         String details = story.size() == 1 ? "" : English.sentences(story.subList(1, story.size())) + ". ";
-        String trace = LogWords.exceptionBeyond(String.join(" ", story), cause).map(words -> ", with " + words).orElse("");
+        String trace = LogWords.exceptionBeyond(String.join(" ", story), cause).map(words -> " (" + words + ")").orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream()
             .toList());
         // Details continue the headline, so they come before what the error means.
-        why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + trace + (trace.endsWith(".") ? "" : ".")
+        why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + trace + "."
             + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
         Assessment assessment = Assessment.of(urgency, rootCause, summary).about(ids).at(began(trouble).utc().orElse(-1))
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why);
@@ -271,7 +271,7 @@ final class LoggedTrouble {
     }
 
     private static Assessment unconfirmed(Assessment assessment) {
-        return assessment.saying("Only a text log says this: " + assessment.summary());
+        return assessment.saying(assessment.summary() + " Only a text log says this.");
     }
 
     private static Sort sort(LogTrouble trouble, Urgency urgency) {

@@ -59,7 +59,7 @@ final class LostBranches {
             .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
             .because("That happens when a controller is restored from an older disk and leads an epoch a second time. Each "
                 + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.")
-            .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy."))
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep every copy."))
             .needs(choose(analysis, branch, "Choose the history to keep."));
     }
 
@@ -117,7 +117,7 @@ final class LostBranches {
             assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. When the two sides "
                 + "meet, one of them discards its records or crashes."));
         }
-        return assessment.needs(Action.of(Action.Type.HOLD, "Start no node that is down, and keep every copy."))
+        return assessment.needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep every copy."))
             .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since these copies were taken, copy the log "
                 + "directory again and repeat the audit."))
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))

@@ -160,8 +160,8 @@ final class NodeRules {
             + ". Without it, the other voters cannot form a majority. If it is gone, use `kraft-audit recover`.");
         return Assessment.of(Urgency.AT_RISK, NodeRules.class, "Controller " + voter
             + " has a new disk, so it can no longer vote.")
-            .about(List.of(voter)).because("Its disk was replaced or formatted again: the voter set names directory id " + old
-                + ", and meta.properties has another. It still counts towards the size of a majority.")
+            .about(List.of(voter)).because("Its disk was replaced or formatted again: the quorum knows it by directory id " + old
+                + ", but its meta.properties has another. It still counts as a voter, so a majority is harder to reach.")
             .needs(others.size() > (others.size() + 1) / 2 ? replace : findDisk);
     }
 }

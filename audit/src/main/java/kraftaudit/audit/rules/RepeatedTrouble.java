@@ -80,8 +80,8 @@ final class RepeatedTrouble {
             return assessment;
         }
         return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
-            + nodes.name(assessment.nodes()) + " again.")
-            .because("The calls in the other direction get through, and that is enough to follow the metadata log.");
+            + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
+            .because("Calls to the other nodes get through, which is enough to follow the metadata log.");
     }
 
     private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {

@@ -42,7 +42,7 @@ final class VotersWithoutLog {
             + ", so the quorum has lost its majority.").as(Assessment.Role.CAUSE_OF_ALL).about(empty)
             .because("Voters with empty logs can elect a leader that knows no topic. The brokers would then give up their "
                 + "partition folders.")
-            .needs(Action.of(Action.Type.HOLD, "Start no node that is down, and format none."))
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and do not format any node."))
             .needs(Action.of(Action.Type.CHECK, empty, "Look for __cluster_metadata-0, also in metadata.log.dir. If it is there "
                 + "and only the copy lacks it, copy it and repeat the audit."))
             .needs(RepairActions.recovery(analysis, quorum.voters(), "If it is gone, recover the quorum from the other copies."));

@@ -83,7 +83,7 @@ final class ConnectionChecks {
     private Problem problem(Effect effect, NodeSettings node, String what, String fix) {
         Action change = Action.of(Type.CHANGE_SETTING, List.of(node.id()), fix);
         return analysis.replicas().node(node.id()).map(copy -> Problem.of(RULE, effect, copy, what, change))
-            .orElse(Problem.ofNodes(RULE, effect, List.of(node.id()), "node " + node.id() + ": " + what, change));
+            .orElse(Problem.ofNodes(RULE, effect, List.of(node.id()), Problem.about("node " + node.id(), what), change));
     }
 
     /** A quorum that has a leader can go on with such settings. Each controller gets the same sentence, which is shown once. */
@@ -286,22 +286,23 @@ final class ConnectionChecks {
             return;
         }
         boolean anonymous = isAnonymous(node);
-        String who = anonymous ? "the nodes, which are " + ANONYMOUS + " on a PLAINTEXT listener," : "the nodes";
-        String fix = anonymous ? "Add " + ANONYMOUS + " to super.users. That lets everyone who can reach a PLAINTEXT listener do "
-            + "anything, so give the listeners TLS or SASL as soon as you can, and name the nodes' own principals instead."
+        String who = anonymous ? "the nodes' principal " + ANONYMOUS + " is" : "the nodes' principals are";
+        String fix = anonymous ? "Add " + ANONYMOUS + " to super.users, since that is every node's principal on a PLAINTEXT "
+            + "listener. This lets everyone who can reach such a listener do anything, so switch to TLS or SASL and the nodes' "
+            + "own principals as soon as you can."
             : "Add the principals of all controllers and brokers to super.users.";
         if (anonymous && joined.stream().anyMatch(names -> names.contains(ANONYMOUS))) {
             fix = separate;
         }
         if (quorum.voters().size() > 1 && othersElect()) {
-            found.add(problem(Effect.AT_RISK, node, who + " are not in its super.users, so it cannot vote after all controllers "
-                + "have stopped", fix));
+            found.add(problem(Effect.AT_RISK, node, "it cannot vote once all controllers have stopped, because " + who + " not "
+                + "in its super.users", fix));
         } else if (quorum.voters().size() > 1) {
-            addOfQuorum(node, "the controllers cannot elect a leader after all have stopped, because " + who + " are not in "
-                + "super.users, and a controller accepts nobody else until it has read the ACLs", fix);
+            addOfQuorum(node, "the controllers cannot elect a leader once all have stopped, because " + who + " not in "
+                + "super.users. Until a controller has read the ACLs, it accepts only super users", fix);
         } else if (isDenied(node, anonymous)) {
-            add(withoutController(node), node, "no broker can register, because " + who + " are not in super.users and no ACL "
-                + "gives them ClusterAction", fix);
+            add(withoutController(node), node, "no broker can register, because " + who + " not in super.users, and no ACL "
+                + "allows ClusterAction", fix);
         }
     }
 

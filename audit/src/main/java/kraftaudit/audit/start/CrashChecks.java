@@ -127,7 +127,7 @@ final class CrashChecks {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet.";
             condition = "You do not need this plan if they were all running when you copied them. If only some were down, "
-                + "repeat the audit with --stopped=IDS for those.";
+                + "repeat the audit and list those in --stopped=IDS.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + " " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
@@ -140,14 +140,14 @@ final class CrashChecks {
             .map(Replica::place).distinct().toList();
         Assessment diagnosis = doNotStart(losses, "A start can destroy acknowledged messages in "
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
-            .because("Kafka can elect a leader that lacks messages, and the other replicas would then discard those messages "
-                + "too. For example, " + example() + ".");
+            .because("Kafka can elect a leader that lacks messages, and the other replicas would then discard their copies of "
+                + "those messages. For example, " + example() + ".");
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("No complete replica has "
-            + OffsetWords.some(OffsetWords.byPartition(saved))
-            + ". Those messages can only be saved to files.").because(OffsetWords.meaning(partitions(saved)));
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages can only be saved to files, because no complete "
+            + "replica has them: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+            .because(OffsetWords.meaning(partitions(saved)));
     }
 
     /** The brokers that died while the metadata shows them running. */
@@ -239,8 +239,8 @@ final class CrashChecks {
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class, IncidentWords.sentence(what)).about(unsure)
             .because("Their replicas end at different offsets. That is normal in copies of running nodes, and nothing in these "
                 + "files shows a crash.")
-            .needs(Action.of(Type.CHECK, "If the nodes are running, there is nothing to do. If they are down, run this "
-                + "command before you start them.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "If the nodes are down, run this command before you start them. Skip this step if "
+                + "they are running.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

@@ -52,7 +52,7 @@ final class DirectoryChecks {
         names.forEach(commands::moveOut);
         return Optional.of(Problem.of("N04", Effect.REFUSES, node, Problem.some(names.stream()
             .map(name -> disk.label() + "/" + name)) + Names.verb(names.size(), "is", "are") + " not named like a partition",
-            commands.repair("Move other folders out of the log directory")));
+            commands.repair("Move every folder that is not a partition out of the log directory")));
     }
 
     /** A controller does not mind other folders, and neither does a broker in a directory that only has its metadata log. */

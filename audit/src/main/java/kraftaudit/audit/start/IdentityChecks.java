@@ -110,7 +110,7 @@ final class IdentityChecks {
             if (disk.servedBroker() && !Migration.hasZooKeeper(node.node())
                 && disk.files().stream().noneMatch(other -> other.ownName().equals(FILE))) {
                 refuses(disk.label() + " has no meta.properties",
-                    rewrite(disk, false, "First check that the node itself lacks the file"));
+                    rewrite(disk, false, "Check that the file is missing on the node itself, and not just in the copy"));
             }
         } else if (disk.meta().isEmpty()) {
             if (!file.get().notRead()) {
@@ -121,15 +121,16 @@ final class IdentityChecks {
             String where = disks.stream().filter(other -> other.clusterId().equals(cluster)).map(Disk::label).findFirst()
                 .orElse("the quorum");
             refuses(disk.label() + " has the cluster id " + disk.clusterId().get() + ", but " + where + " has " + cluster.get(),
-                rewrite(disk, true, "First check that " + cluster.get() + " is the id that the cluster had, and that this disk "
-                    + "is not another cluster's"));
+                rewrite(disk, true, "Check that " + cluster.get() + " is the cluster's original id, and that this disk does "
+                    + "not belong to another cluster"));
         } else if (disk.nodeId().isPresent() && disk.nodeId().getAsInt() != node.id()) {
             refuses(disk.label() + " has the node id " + disk.nodeId().getAsInt(), isRegistered(disk)
-                ? rewrite(disk, true, "The broker has registered this disk as its own")
+                ? rewrite(disk, true, "Correct the node id, since the broker has registered this disk as its own")
                 : Action.of(Type.REPAIR_FILES, "Mount this node's own disk there. This one belongs to node " + disk.nodeId()
                 .getAsInt() + "."));
         } else if (isTwin(disk)) {
-            refuses(disk.label() + " has the directory id of another log directory", rewrite(disk, true, "The file was copied"));
+            refuses(disk.label() + " has the directory id of another log directory", rewrite(disk, true, "Replace the file, "
+                + "which is a copy from another directory"));
         }
     }
 
@@ -153,7 +154,8 @@ final class IdentityChecks {
         boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
             .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
         return Action.of(Type.REPAIR_FILES, first + "If a disk should be mounted there, mount it. If it is a new one, format it. "
-            + "This command leaves the other directories as they are." + (joins ? " --standalone would begin a second quorum."
+            + "This command leaves the other directories as they are." + (joins ? " Do not add --standalone, which would begin "
+            + "a second quorum."
             : ""))
             .run("kafka-storage.sh format --config server.properties --ignore-formatted --cluster-id="
                 + Quote.shell(clusterId().orElse("ID")) + (joins ? " --no-initial-controllers" : ""));
@@ -211,7 +213,7 @@ final class IdentityChecks {
         DiskCommands commands = new DiskCommands(node, disk);
         return (exists ? commands.moveOut(FILE) : commands).write(FILE, lines)
             .becoming(clusterId().get(), directoryId(disk).orElse(""))
-            .repair(first + ". Write meta.properties with " + English.and(lines));
+            .repair(first + ". The script writes a new meta.properties with " + English.and(lines));
     }
 
     private List<String> lines(Disk disk, String clusterId) {

@@ -93,7 +93,8 @@ final class MessageChecks {
             && rows.outlook(one).best(Replica::isServed).filter(best -> best.holdsMoreThan(one)).isEmpty()
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
-            "it would lead " + BrokerRows.names(alone) + " without its messages, which are in no folder of this capture",
+            "it would lead " + BrokerRows.names(alone) + " without the existing messages, which are in none of the copied "
+                + "folders",
             Action.of(Type.CHECK, "Look for the missing partition folders on the node, on its other disks and on the other "
                 + "replicas, and repeat the audit with what you find. Go on only if they are gone for good, because new messages "
                 + "will reuse the lost offsets."));
@@ -140,7 +141,7 @@ final class MessageChecks {
         String cause = switch (why) {
             case NO_TOPIC_ID -> "Kafka would set aside " + places + ", where partition.metadata is missing";
             case MARKED_DELETED -> "Kafka would delete " + places;
-            default -> "Kafka does not use " + (spare.size() == 1 ? "a folder" : "folders") + " named like " + places;
+            default -> "Kafka would ignore " + places + " because of " + (spare.size() == 1 ? "its name" : "their names");
         };
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
@@ -182,10 +183,10 @@ final class MessageChecks {
         boolean keepsStrays = StrayFolders.of(analysis, node.id()) == StrayFolders.RENAMED;
         String deleted = keepsStrays ? "" : ", and may delete one that the metadata does not assign to the broker";
         add("N06", aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST : Effect.AT_RISK,
-            aside, "the leader of " + BrokerRows.names(aside) + " lacks " + count(aside) + ", which remain in "
+            aside, "it still has " + count(aside) + " of " + BrokerRows.names(aside) + " that the leader lacks, in "
                 + Problem.some(aside.stream().map(Replica::place)),
                 Action.of(Type.CHECK, "Copy these folders out of the log directory, and do not rename them back: Kafka would "
-                + "truncate them. It deletes a folder named *-delete" + deleted + ". kafka-dump-log.sh "
+                + "truncate them. Kafka also deletes any folder named *-delete" + deleted + ". kafka-dump-log.sh "
                 + "--print-data-log reads the messages."));
     }
 

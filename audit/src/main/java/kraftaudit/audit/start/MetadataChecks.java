@@ -23,11 +23,13 @@ import kraftaudit.replay.state.Origin;
 /** N07: messages on disk whose topics the metadata never had. */
 final class MetadataChecks {
     private static final Action[] KEEP = {
-        Action.of(Type.HOLD, "Start no broker that is down, and do not create the topics again. The partition folders hold the "
-            + "messages, so keep them, also those named *-stray."),
-        Action.of(Type.CHECK, "Look for the old __cluster_metadata-0 here, on the other nodes and in backups. With it, "
+        Action.of(Type.HOLD, "Do not start any broker that is down, and do not create the topics again. The partition folders "
+            + "hold the "
+            + "messages, so keep them all, including those named *-stray."),
+        Action.of(Type.CHECK, "Look for the old __cluster_metadata-0 on every node and in backups. With it, "
             + "`kraft-audit recover --plan` shows how to bring the topics back."),
-        Action.of(Type.CHECK, "Only if there is no old log, move those folders out of the log directories and repeat the audit. "
+        Action.of(Type.CHECK, "If there is no old log, and only then, move the folders of these topics out of the log "
+            + "directories and repeat the audit. "
             + "The topics then cannot come back as they were, but you can read their messages with kafka-dump-log.sh "
             + "--print-data-log and produce them again.")};
 

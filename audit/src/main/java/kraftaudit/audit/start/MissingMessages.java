@@ -67,7 +67,8 @@ final class MissingMessages {
             return List.of();
         }
         MissingMessages missing = analysis.derived(MissingMessages.class, MissingMessages::examined);
-        return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages%s are on no copied disk"),
+        return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages%s are missing from all copied "
+            + "disks"),
             missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
                 "committed messages%s are missing, unless the broker was copied while it ran"),
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,

@@ -234,8 +234,11 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         }
         String node = nodes.stream().filter(one -> one.id() >= 0 && one.id() == problem.node()).map(names).findFirst()
             .orElse("the node of " + problem.where().copy());
-        return (problem.effect().forbidsStart() ? "do not start " + node : problem.effect() == Effect.REFUSES
-            ? node + " refuses to start" : node) + ": " + problem.what();
+        if (problem.effect().forbidsStart()) {
+            return "do not start " + node + ": " + problem.what();
+        }
+        return problem.effect() == Effect.REFUSES ? node + " refuses to start: " + problem.what()
+            : Problem.about(node, problem.what());
     }
 
     /** Whether there are neither partition folders nor anything else to tell. */

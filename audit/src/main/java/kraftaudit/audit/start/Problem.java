@@ -140,6 +140,14 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
         return assessed(one -> one.affecting(replicas.stream().map(Replica::partition).distinct().toList()));
     }
 
+    /** Puts the name of a node into a clause about it: in place of a leading pronoun, or else in front. */
+    static String about(String node, String clause) {
+        if (clause.startsWith("it ")) {
+            return node + clause.substring("it".length());
+        }
+        return clause.startsWith("its ") ? node + "'s" + clause.substring("its".length()) : "on " + node + ", " + clause;
+    }
+
     /** Such as {@code orders-0, orders-1 and 7 more}. */
     static String some(Stream<String> names) {
         return Names.some(names);

@@ -24,6 +24,7 @@ import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -115,14 +116,15 @@ final class QuorumChecks {
         }
         List<Integer> configured = settings.voterIds();
         List<Integer> known = staticVoters(analysis);
-        Action fix = rightControllers(analysis, node.id());
+        Action fix = rightControllers(analysis);
         if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS)) {
-            return Optional.of(Problem.of("N02", Effect.BROKEN, node, "the quorum is static, and without " + VOTERS
-                + " this controller does not vote", fix));
+            return Optional.of(Problem.of("N02", Effect.BROKEN, node, "it does not vote, because the quorum is static and "
+                + VOTERS + " is not set", fix));
         } else if (!configured.isEmpty() && !known.isEmpty() && !configured.equals(known)) {
             return Optional.of(Problem.of("N02", settings.isController() ? Effect.ENDANGERS : Effect.AT_RISK, node, VOTERS
-                + " lists " + English.and(configured) + ", but the quorum consists of " + English.and(known)
-                + (settings.isController() ? ", so a leader without the metadata can be elected" : ""), fix));
+                + " lists " + Names.nodes("node", configured) + (known.size() == 1 ? ", but the only voter is " : ", but the "
+                + "voters are ") + Names.nodes("node", known)
+                + (settings.isController() ? ". A node without the metadata could become the leader" : ""), fix));
         }
         return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, controllers(settings)))
             .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
@@ -171,19 +173,19 @@ final class QuorumChecks {
         return byId;
     }
 
-    static Action rightControllers(Analysis analysis, int node) {
-        return Action.of(Type.CHANGE_SETTING, rightControllers(analysis, node, staticVoters(analysis)));
+    static Action rightControllers(Analysis analysis) {
+        return Action.of(Type.CHANGE_SETTING, rightControllers(analysis, staticVoters(analysis)));
     }
 
-    private static String rightControllers(Analysis analysis, int node, List<Integer> staticVoters) {
+    private static String rightControllers(Analysis analysis, List<Integer> staticVoters) {
         Map<Integer, List<String>> addresses = addresses(analysis);
         List<Integer> ids = staticVoters.isEmpty() ? voters(analysis).stream().map(Voter::id).toList() : staticVoters;
         if (ids.isEmpty() || !addresses.keySet().containsAll(ids)) {
-            return "Give node " + node + " the controller.quorum settings that the quorum last ran with.";
+            return "Restore the controller.quorum settings with which the quorum last worked.";
         }
         return "Set " + (staticVoters.isEmpty() ? SERVERS : VOTERS) + "=" + Quote.property(ids.stream()
             .map(id -> (staticVoters.isEmpty() ? "" : id + "@") + addresses.get(id).get(0)).collect(Collectors.joining(",")))
-            + " in its settings, without " + (staticVoters.isEmpty() ? VOTERS : SERVERS) + ".";
+            + " in its settings, in place of any " + (staticVoters.isEmpty() ? VOTERS : SERVERS) + ".";
     }
 
     static List<Problem> log(Analysis analysis, BrokerCopy node, CopyHistory copy) {
@@ -199,8 +201,7 @@ final class QuorumChecks {
             .filter(record -> record.at().offset() >= loaded && !record.at().checkpoint()
                 && analysis.cluster().status(record.at().offset(), record.at().epoch()) != Status.LOST).findFirst()
             .ifPresent(record -> found.add(Problem.of("N03", isOnlyBroker(analysis, node) ? Effect.BROKEN : Effect.REFUSES, node,
-                "Kafka cannot replay the record at offset "
-                + record.at().offset() + ", which " + record.words(),
+                "Kafka cannot replay the record at offset " + record.at().offset() + ". That record " + record.words(),
                 Action.of(Type.HOLD, "Do not delete the log or format the node. "
                     + "`kraft-audit recover --plan --before " + record.at().offset()
                     + "` says how to start again without that record, and what that costs."))

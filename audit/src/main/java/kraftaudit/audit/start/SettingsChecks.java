@@ -98,7 +98,7 @@ final class SettingsChecks {
                 + ", which overrides its settings file.");
         }
         if (isAboutVoters(refusal)) {
-            return QuorumChecks.rightControllers(analysis, node);
+            return QuorumChecks.rightControllers(analysis);
         }
         Optional<Action> asRegistered = AddressChecks.asLastRegistered(analysis, node).filter(any -> refusal.key()
             .equals(ADVERTISED));

@@ -30,8 +30,8 @@ final class SpaceChecks {
     private static final int NEARLY_FULL_PERCENT = 90;
     private static final String ENLARGE = "Enlarge the volume, or move files that are not Kafka's off it. Do not delete segments "
         + "by hand, least of all in __cluster_metadata-0.";
-    private static final Action LOOK = Action.of(Type.FOLLOW_UP, "To keep the disk from filling up, limit the topics that "
-        + "this command lists first.")
+    private static final Action LOOK = Action.of(Type.FOLLOW_UP, "To keep the disk from filling up, limit the size of the "
+        + "topics at the top of this command's list.")
         .tool("disk", "");
 
     private final Analysis analysis;
@@ -131,7 +131,7 @@ final class SpaceChecks {
             usage(disk).filter(directory -> directory.complete() && !directory.rows().isEmpty()).ifPresent(directory -> {
                 DiskUsage.Row largest = directory.rows().get(0);
                 String part = largest.topic()
-                    .map(topic -> ", of which the topic " + topic + " has " + Names.bytes(largest.bytes())).orElse("");
+                    .map(topic -> ", of which topic " + topic + " takes up " + Names.bytes(largest.bytes())).orElse("");
                 sentences.add(directory.path().orElse(disk.label()) + " holds " + Names.bytes(directory.bytes()) + part + ".");
             });
         }

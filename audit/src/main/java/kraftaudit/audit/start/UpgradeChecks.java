@@ -23,6 +23,7 @@ import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.upgrades.Release;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.MigrationWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.VersionRange;
@@ -182,11 +183,13 @@ public final class UpgradeChecks {
         }
         Type type = migration.phase() == Migration.Phase.NOT_ENABLED ? Type.HOLD : Type.FOLLOW_UP;
         Action next = Action.of(type, switch (migration.phase()) {
-            case NOT_ENABLED -> "Start no broker in KRaft mode: it would set its folders aside. Stop the controllers, move their "
-                + "log directories away, format them again, and start them with zookeeper.metadata.migration.enable=true and "
+            case NOT_ENABLED -> "Do not start any broker in KRaft mode, because it would set its folders aside. To begin the "
+                + "migration again, stop the controllers and move their log directories away. Then format them, and start them "
+                + "with zookeeper.metadata.migration.enable=true and "
                 + "zookeeper.connect.";
-            case WAITING -> "Restart each broker that has not registered with zookeeper.metadata.migration.enable=true and the "
-                + "controller settings. The controller also waits for brokers that are gone but still have replicas.";
+            case WAITING -> "Set zookeeper.metadata.migration.enable=true and the controller settings on each broker that has "
+                + "not registered yet, and restart it. The controller also waits for brokers that are gone but still have "
+                + "replicas.";
             case DUAL_WRITE, MOVING_BROKERS -> "Restart the remaining brokers one by one with process.roles=broker and without "
                 + "their ZooKeeper settings. Keep those settings on the controllers until then.";
             default -> "Restart the controllers one by one without their migration and ZooKeeper settings. After that there is "
@@ -195,9 +198,12 @@ public final class UpgradeChecks {
         if (asked && !Behaviour.HAS_ZOOKEEPER_MODE.isIn(release)) {
             blocks("Kafka " + release + " cannot start before the migration from ZooKeeper is finalised", next);
         }
-        found.add(Problem.ofCluster("N10", migration.isBeforeImport() ? Effect.AT_RISK : Effect.NOTE, "the migration from "
-            + "ZooKeeper is " + (migration.phase() == Migration.Phase.DUAL_WRITE ? "in " : "") + MigrationWords.phase(migration)
-            + ": " + MigrationWords.progress(migration), next).pressing(next));
+        String state = "the migration from ZooKeeper is " + (migration.phase() == Migration.Phase.DUAL_WRITE ? "in " : "")
+            + MigrationWords.phase(migration);
+        String progress = MigrationWords.progress(migration);
+        found.add(Problem.ofCluster("N10", migration.isBeforeImport() ? Effect.AT_RISK : Effect.NOTE, state + ": " + progress,
+            next).pressing(next).assessed(one -> one.saying(MigrationWords.headline(migration))
+                .because(IncidentWords.sentence(progress))));
     }
 
     /** Whether it is a size of segments that earlier releases accepted, and this one refuses. */

@@ -94,8 +94,8 @@ public final class AbsenceWords {
     public static String advice(CauseKind cause) {
         return switch (cause) {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
-            case FROZEN -> "Look at the host, the garbage collector and the disk.";
-            case CUT_OFF -> "Look at the network between this node and the others, in both directions.";
+            case FROZEN -> "Check the host, the garbage collector and the disk for long pauses.";
+            case CUT_OFF -> "Check the network between this node and the others, in both directions.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
             case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
             default -> "Look at the host, the garbage collector, the disk and the network.";

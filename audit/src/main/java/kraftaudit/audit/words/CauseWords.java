@@ -36,7 +36,7 @@ public final class CauseWords {
         String controllers = ids.isEmpty() ? "a controller" : naming.of("controller", ids);
         return switch (type) {
             case BEFORE_LOG -> ids.isEmpty() ? "the cause is in records that no copy holds" : were
-                + " down before the records that are here";
+                + " already down before the first copied record";
             case GAP -> "not known, because the next records are in no copy";
             case CONTROLLED_SHUTDOWN -> were + " shut down";
             case FENCED -> brokers + " stopped sending heartbeats";

@@ -31,7 +31,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             return Optional.empty();
         }
         boolean single = failures.stream().map(Episode::node).distinct().count() == 1;
-        return Optional.of(single ? "the same process went on" : "the same processes went on");
+        return Optional.of(single ? "the process kept running" : "the processes kept running");
     }
 
     /** The last clause gets a comma too, because clauses can have an "and" of their own. */

@@ -3,6 +3,7 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
@@ -48,7 +49,7 @@ final class IncidentStory {
 
     private void sayWhoIsDown() {
         if (!down.isEmpty()) {
-            say(brokersAre() + " still down when the log ends");
+            say(brokersAre() + " still down at the end of the log");
         }
     }
 
@@ -64,7 +65,7 @@ final class IncidentStory {
     private void withOutage() {
         if (incident.outageLasts()) {
             lastingOutage();
-        } else if (down.isEmpty() && clauses.size() == 1) {
+        } else if (down.isEmpty() && clauses.size() == 1 && causes.wentOn().isEmpty()) {
             say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();
@@ -85,7 +86,10 @@ final class IncidentStory {
         Reach reach = Reach.of(episodes, incident.until());
         String state = (reach.partitions() == 1 ? "partition " + episodes.get(0).partition().orElseThrow().name() + " is"
             : Names.count(reach.partitions(), "partition") + " are") + (offline ? " offline" : " below min ISR");
-        if (clauses.size() == 1) {
+        if (incident.episodes().stream().allMatch(episode -> episode.trigger().type() == Cause.Type.CREATED)) {
+            say(state + ", and " + (reach.partitions() == 1 ? "has been since it was" : "have been since they were")
+                + " created");
+        } else if (clauses.size() == 1) {
             say(state + " after " + clauses.get(0));
         } else {
             say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
@@ -93,7 +97,7 @@ final class IncidentStory {
         }
         Origin from = reach.from().orElseThrow();
         say("the outage began " + (from.checkpoint() ? "before " : "at ") + TimeWords.second(from.timestamp())
-            + ", and is not over when the log ends");
+            + ", and was still going on at the end of the log");
     }
 
     private void withoutOutage() {
@@ -107,10 +111,12 @@ final class IncidentStory {
         if (isState()) {
             clauses.forEach(this::say);
             say("this began " + at);
+        } else if (incident.type() == Incident.Type.ELECTION_STORM) {
+            say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {
-            say("from " + TimeWords.second(from) + ", " + causes.silence().orElseThrow());
+            say(causes.silence().orElseThrow() + ", starting at " + TimeWords.second(from));
             sayCauses();
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()

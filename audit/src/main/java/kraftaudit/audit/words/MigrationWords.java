@@ -1,6 +1,5 @@
 package kraftaudit.audit.words;
 
-import kraftaudit.audit.English;
 import kraftaudit.audit.upgrades.Import;
 import kraftaudit.audit.upgrades.Migration;
 
@@ -24,18 +23,35 @@ public final class MigrationWords {
         };
     }
 
+    /** A short sentence on what keeps it from finishing. */
+    public static String headline(Migration migration) {
+        return "The migration from ZooKeeper " + switch (migration.phase()) {
+            case NOT_ENABLED -> "is not enabled on the controllers.";
+            case WAITING -> "is waiting for " + awaited(migration) + " to register.";
+            case DUAL_WRITE, MOVING_BROKERS -> "is waiting for " + awaited(migration) + " to move to KRaft.";
+            case NOT_FINALISED -> "is not finalised.";
+            case FINALISED -> "is finalised.";
+        };
+    }
+
+    private static String awaited(Migration migration) {
+        return migration.awaited().isEmpty() ? "every broker" : Names.nodes("broker", migration.awaited());
+    }
+
     /** Since when, and what it waits for. */
     public static String progress(Migration migration) {
         String since = migration.since().filter(at -> TimeWords.isTime(at.timestamp()))
             .map(at -> (at.checkpoint() ? " since before " : " since ") + TimeWords.second(at.timestamp())).orElse("");
-        String awaited = migration.awaited().isEmpty() ? "every broker" : Names.nodes("broker", migration.awaited());
+        String awaited = awaited(migration);
         return switch (migration.phase()) {
             case NOT_ENABLED -> "the controllers have run as a new cluster" + since + ", and ZooKeeper still controls " + awaited;
-            case WAITING -> "PRE_MIGRATION" + since + ", until the controller has heard from " + awaited + " ("
-                + (migration.ready().isEmpty() ? "none" : English.and(migration.ready())) + " registered)";
-            case DUAL_WRITE, MOVING_BROKERS -> "metadata imported" + since + ", waiting for " + awaited
-                + " to restart in KRaft mode";
-            case NOT_FINALISED -> "metadata imported" + since + ", waiting for the controllers to restart without ZooKeeper";
+            case WAITING -> "the controller has been in PRE_MIGRATION" + since + ", waiting for " + awaited + "; "
+                + (migration.ready().isEmpty() ? "no broker" : Names.nodes("broker", migration.ready()))
+                + (migration.ready().size() > 1 ? " have" : " has") + " registered";
+            case DUAL_WRITE, MOVING_BROKERS -> "the metadata has been in KRaft" + since + ", but " + awaited
+                + (migration.awaited().size() > 1 ? " have" : " has") + " yet to restart in KRaft mode";
+            case NOT_FINALISED -> "the metadata has been in KRaft" + since + ", but the controllers have yet to restart "
+                + "without ZooKeeper";
             case FINALISED -> "without ZooKeeper" + since;
         };
     }

@@ -165,6 +165,6 @@ class CutCopiesTest {
     @Test
     void oneOfThreeVotersIsNoCleanBill() {
         String audit = Ran.run("audit", Samples.folder("unclean-stop").resolve("node1").toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN No majority of the voters was copied"), audit);
+        assertTrue(audit.startsWith("UNCERTAIN The copies lack a majority of the voters"), audit);
     }
 }

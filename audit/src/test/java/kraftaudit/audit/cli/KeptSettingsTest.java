@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeptSettingsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 1);
     private static final String STARTS = "Nothing in these settings keeps Kafka from starting";
-    private static final String UNKNOWN = "Nothing that could be examined of these settings keeps Kafka from starting";
+    private static final String UNKNOWN = "As far as they could be checked, these settings do not keep Kafka from starting";
     private static final String REFUSED = "Kafka will not start";
     private static final String IMPAIRED = "the cluster will not work";
     /** Each with the answer that it must get. KafkaConfig refuses those that are REFUSED; a key alone is removed. */

@@ -103,7 +103,7 @@ class LoggedCausesTest {
     void anEarlierSetupIsNoSplit() throws Exception {
         JsonNode audit = audit(input("leftover-directory"));
         assertEquals(List.of("AT_RISK NOT_SHOWN []"), typedDiagnoses(audit));
-        assertHas(first(audit, "summary"), "kafka-old is left from an earlier setup");
+        assertHas(first(audit, "summary"), "kafka-old is left over from an earlier setup");
     }
 
     @Test

@@ -115,7 +115,7 @@ class OddTextLogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"02:01:05, Node 1 keeps reporting: cannot reach node 2", "02:02:00, No fatal error"})
+    @CsvSource({"02:01:05, Node 1 keeps reporting a problem: cannot reach node 2", "02:02:00, No fatal error"})
     void anErrorOnlyGoesOnIfItIsRepeatedUntilTheEnd(String end, String headline) throws IOException {
         String error = "WARN [RaftManager id=1] Connection to node 2 (b/10.0.0.2:9093) could not be established. (kafka.A)";
         Ran ran = logs(running("02:00:00", 1) + at("02:01:00", error) + at("02:01:01", error) + at("02:01:02", error)

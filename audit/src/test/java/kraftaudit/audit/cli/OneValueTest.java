@@ -227,7 +227,7 @@ class OneValueTest {
     private static void assertSameStates(List<JsonNode> diagnoses, JsonNode logs) {
         for (JsonNode diagnosis : diagnoses) {
             String summary = diagnosis.get("summary").asText();
-            if (summary.contains(" keeps reporting: ") || summary.contains(" is still in trouble when its log ends: ")) {
+            if (summary.contains(" keeps reporting a problem: ") || summary.contains(" has an unresolved problem: ")) {
                 assertTrue(logs.get("trouble").valueStream().filter(trouble -> trouble.get("lasts").asBoolean())
                     .anyMatch(trouble -> summary.contains(trouble.get("summary").asText())), summary);
             }

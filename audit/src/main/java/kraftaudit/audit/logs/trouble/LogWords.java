@@ -30,9 +30,11 @@ import kraftaudit.replay.nodes.Unanswered;
 /** Clauses and sentences for what text logs say. */
 public final class LogWords {
     private static final int MOST_FILES = 4;
+    /** A longer message of an exception goes below the headline. */
+    private static final int LONGEST_IN_HEADLINE = 100;
     /** For trouble that {@link LogTrouble#mayBeForged}. */
-    public static final String MAY_BE_FORGED = "This line stands among those of a coordinator, where a client can write lines "
-        + "with a crafted group id. Check that it is real before you act on it.";
+    public static final String MAY_BE_FORGED = "A client could have forged this line with a crafted group id, since it appears "
+        + "among a coordinator's lines. Check that it is real before you act on it.";
     /** The next step for an error that the catalogue does not know. */
     public static final String READ_THE_ENTRY = "Read that entry, with its stack trace and the lines before it.";
     private static final Pattern HOLE = Pattern.compile("\\{([a-z_]+)\\}");
@@ -196,16 +198,16 @@ public final class LogWords {
             case FAILED_EARLIER -> followed(failures(trouble, node),
                 Optional.of("it has started since").filter(any -> isRestarted(trouble)));
             case BLOCKED -> followed(trouble.isCampaign()
-                ? List.of(node + " has no quorum leader when its log ends", "it stood for election and got no majority")
-                : List.of(node + " is still in trouble when its log ends: " + cause(events.get(0))), repeats(events));
-            case TAILS_CUT -> followed(List.of(node + " " + event(events.get(0)) + at(events.get(0).first())
-                + ", so messages sent with acks=1 may be lost"), Optional.of("it logged "
+                ? List.of(node + " has no quorum leader at the end of its log", "it stood for election and got no majority")
+                : List.of(node + " has an unresolved problem: " + cause(events.get(0))), repeats(events));
+            case TAILS_CUT -> followed(List.of("messages sent with acks=1 may be lost: " + node + " " + event(events.get(0))
+                + at(events.get(0).first())), Optional.of("it logged "
                 + English.count(events.size() - 1L, "more truncation")).filter(any -> events.size() > 1));
             case TRUNCATED -> truncated(events, node);
             case ONGOING -> events.get(0).is("BROKER_FENCED")
                 ? followed(List.of(node + " " + event(events.get(0)) + ", and has not unfenced it since"),
                     repeats(events.subList(0, 1)))
-                : followed(List.of(node + " keeps reporting: " + event(LogTrouble.longest(events))), repeats(events));
+                : followed(List.of(node + " keeps reporting a problem: " + event(LogTrouble.longest(events))), repeats(events));
             case UNRECOGNIZED -> followed(followed(List.of(node + " logged an error that kraft-audit does not know: "
                 + unknown(events.get(0))), repeats(events.subList(0, 1))), Optional.of("it also logged "
                 + English.count(events.size() - 1L, "other unknown error")).filter(any -> events.size() > 1));
@@ -220,7 +222,7 @@ public final class LogWords {
 
     private static List<String> survived(LogTrouble trouble, String who) {
         List<LogEvent> events = trouble.events();
-        String headline = who + " reported" + at(events.get(0).first()) + ": " + event(LogTrouble.longest(events));
+        String headline = who + " reported a problem" + at(events.get(0).first()) + ": " + event(LogTrouble.longest(events));
         return followed(followed(List.of(headline), repeats(events).filter(any -> count(events) > 1)), outcome(trouble));
     }
 
@@ -332,9 +334,15 @@ public final class LogWords {
     /** An earlier error of the process says more than the line with which it gave up. */
     private static List<String> failure(String what, Ending ending, String withError) {
         Optional<LogEvent> before = ending.before().filter(event -> !isOfLogDirectory(event));
-        return before.isEmpty() ? List.of(what + withError + ": " + why(ending))
-            : List.of(what + " after this error: " + cause(before.get()),
-                "its last message was: " + cause(ending.stated().orElseThrow()));
+        LogEvent stated = ending.stated().orElseThrow();
+        if (before.isPresent()) {
+            return List.of(what + " after this error: " + cause(before.get()), "in the end it exited: " + cause(stated));
+        }
+        Optional<RootException> wordy = stated.exception().filter(root -> root.message().length() > LONGEST_IN_HEADLINE);
+        if (wordy.isPresent() && ending.before().isEmpty() && stated.is("FATAL_FAULT") && stated.reason().isEmpty()) {
+            return List.of(what + withError + ": " + wordy.get().type(), "it logged a " + why(ending));
+        }
+        return List.of(what + withError + ": " + why(ending));
     }
 
     private static boolean isOfLogDirectory(LogEvent event) {
