@@ -130,7 +130,7 @@ class HalfCopiedTest {
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
         assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack records of its metadata log\\. "
-            + "Something similar shows on controller 2\\..* Why The log ends at offset .*"));
+            + "Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
     }
 
     @Test

@@ -49,7 +49,9 @@ final class PlantedWeek {
             assertEquals(mishaps.stream().sorted().map(one -> one.kind + " in slot " + mishaps.indexOf(one)).toList(),
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
-            assertEquals(planted || lagged, !capture.answers().headline().startsWith("No"), capture.answers().headline());
+            String headline = capture.answers().headline();
+            assertEquals(planted || lagged, !headline.startsWith("No") && !headline.startsWith("The copies lack a majority"),
+                headline);
         }
     }
 

@@ -30,6 +30,7 @@ import kraftaudit.replay.state.Kind;
 public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all, Map<Integer, Liveness> states,
     List<Integer> shutDown, List<Integer> examined) {
 
+    private static final String NODE = "node";
     private static final int MOST_LISTED = 8;
 
     /** Worked out once for each analysis. */
@@ -86,18 +87,20 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     }
 
     /**
-     * Such as {@code brokers 11 and 12} or {@code controller 1 and broker 11}. A node that has both roles is called a node, so
-     * that it has one noun in every sentence. All are named.
+     * Such as {@code brokers 11 and 12} or {@code controller 1 and broker 11}. If one of them has both roles, all are
+     * called nodes. All are named.
      */
     public String name(List<Integer> ids) {
-        return ids.stream().collect(Collectors.groupingBy(this::role, LinkedHashMap::new, Collectors.toList())).entrySet()
-            .stream().map(same -> name(same.getKey(), same.getValue())).collect(Collectors.joining(" and "));
+        Map<String, List<Integer>> byRole = ids.stream()
+            .collect(Collectors.groupingBy(this::role, LinkedHashMap::new, Collectors.toList()));
+        return byRole.containsKey(NODE) ? name(NODE, ids) : byRole.entrySet().stream()
+            .map(same -> name(same.getKey(), same.getValue())).collect(Collectors.joining(" and "));
     }
 
     private String role(int id) {
         boolean isBroker = brokers.contains(id);
         if (isBroker == quorum.voters().contains(id)) {
-            return "node";
+            return NODE;
         }
         return isBroker ? "broker" : "controller";
     }

@@ -271,7 +271,7 @@ final class LoggedTrouble {
     }
 
     private static Assessment unconfirmed(Assessment assessment) {
-        return assessment.saying(assessment.summary() + " Only a text log says this.");
+        return assessment.saying("Only a text log says this: " + assessment.summary());
     }
 
     private static Sort sort(LogTrouble trouble, Urgency urgency) {

@@ -112,10 +112,14 @@ final class UncleanElections {
         List<Integer> unsaved = elections.stream().flatMap(one -> unsaved(one).stream()).distinct().sorted().toList();
         String summary = IncidentWords.sentence(which(elections)
             + (urgency == Urgency.LOST ? " lost committed messages in " : " may have lost messages in ") + unclean(elections));
-        String why = IncidentWords.sentence(cost);
-        if (urgency == Urgency.ACT_NOW) {
+        List<String> why = List.of(IncidentWords.sentence(cost));
+        if (urgency == Urgency.LOST) {
+            // Only the first diagnosis is shown with its reasons, and the size of a loss belongs on the first screen.
+            summary += " " + why.get(0);
+            why = List.of();
+        } else if (urgency == Urgency.ACT_NOW) {
             summary = "Do not start " + nodes.name(unsaved) + " yet: a start discards the messages that an unclean leader lacks.";
-            why = IncidentWords.sentence(election(elections));
+            why = List.of(IncidentWords.sentence(election(elections)));
         }
         Assessment assessment = Assessment.of(urgency, new Assessment.PartOf(incident, urgency), summary).at(time)
             .affecting(partitions).about(leaders).because(why)

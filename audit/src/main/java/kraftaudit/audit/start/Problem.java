@@ -11,6 +11,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.IncidentWords;
@@ -123,10 +124,11 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
     }
 
     /** A refusal by a node that is running, and that can stay so until it is fixed. */
-    Problem atNextRestart() {
-        String summary = IncidentWords.sentence("node " + node + " may still be running, but cannot restart: " + what);
+    Problem atNextRestart(Nodes nodes) {
+        String summary = IncidentWords.sentence(nodes.name(List.of(node)) + " may still be running, but refuses to start again: "
+            + what);
         return assessed(down -> Assessment.of(Urgency.AT_RISK, rule + " " + Urgency.AT_RISK, summary).about(down.nodes())
-            .because("If its files have not changed since its start, they are not the ones that it runs with.")
+            .because("Either these files were changed after its last start, or it runs with other ones.")
             .needs(down.actions()));
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
@@ -35,7 +36,7 @@ final class SettingsChecks {
             if (!runs || refusal.kind() != Refusal.Kind.MISSING) {
                 Problem problem = Problem.of(rule(refusal), Effect.REFUSES, node, what(analysis, node.id(), refusal),
                     fix(analysis, node.id(), refusal));
-                found.add(runs ? problem.atNextRestart() : problem);
+                found.add(runs ? problem.atNextRestart(Nodes.of(analysis)) : problem);
             }
         }
         return found;
@@ -56,7 +57,7 @@ final class SettingsChecks {
 
     /** A refusal, worded as a risk if the node is still running. */
     static Problem atItsNextStart(Analysis analysis, BrokerCopy node, Problem refusal) {
-        return seemsToRun(analysis, node) ? refusal.atNextRestart() : refusal;
+        return seemsToRun(analysis, node) ? refusal.atNextRestart(Nodes.of(analysis)) : refusal;
     }
 
     /** False for a node without a copy. */

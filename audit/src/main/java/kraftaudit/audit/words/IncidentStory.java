@@ -109,8 +109,7 @@ final class IncidentStory {
             && explained.stream().anyMatch(absence -> absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN);
         String at = (missedLate || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
         if (isState()) {
-            clauses.forEach(this::say);
-            say("this began " + at);
+            say(IncidentCauses.joined(clauses) + (isLogEnd() ? ", " : ", starting ") + at);
         } else if (incident.type() == Incident.Type.ELECTION_STORM) {
             say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {
@@ -133,6 +132,10 @@ final class IncidentStory {
     /** Whether its clauses describe how things are at the end, and not an event. */
     private boolean isState() {
         return incident.type() == Incident.Type.REPLICAS_OUT_OF_SYNC || incident.type() == Incident.Type.STUCK_REASSIGNMENT
-            || incident.episodes().stream().allMatch(episode -> episode.type() == Episode.Type.VOTER_ENDS_EARLY);
+            || isLogEnd();
+    }
+
+    private boolean isLogEnd() {
+        return incident.episodes().stream().allMatch(episode -> episode.type() == Episode.Type.VOTER_ENDS_EARLY);
     }
 }

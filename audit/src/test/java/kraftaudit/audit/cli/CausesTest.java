@@ -62,7 +62,7 @@ class CausesTest {
         JsonNode audit = audit(input("controller-freezes"));
         assertEquals(List.of("OVER FROZEN [1,2,3]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s");
-        assertHas(audit.at("/diagnoses/0/why/0").asText(), "18:40:22", "18:40:46", "18:41:07");
+        assertHas(audit.at("/diagnoses/0/cause").asText(), "18:40:22", "18:40:46", "18:41:07");
         assertHas(audit.get("plan").toString(), "garbage collector");
     }
 

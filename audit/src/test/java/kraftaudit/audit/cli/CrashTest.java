@@ -38,7 +38,8 @@ class CrashTest {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka can elect a leader that lacks")
             && said.contains("ends at offset 20 on broker 11, but was committed up to 30"), said);
-        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Collect the node");
+        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, or run "
+            + "the command below");
         assertFalse(said.contains("Start broker"), said);
     }
 
@@ -53,7 +54,7 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Let only the complete replicas of 14 partitions lead", "Start nodes 1, 2 and 3, in any order");
+            "Let Kafka elect only complete replicas as leaders for 14 partitions", "Start nodes 1, 2 and 3, in any order");
     }
 
     /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */
@@ -61,7 +62,7 @@ class CrashTest {
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
         assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
-        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let only the complete replicas",
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let Kafka elect only complete replicas",
             "Start controller 1 and brokers 11, 12 and 13");
     }
 
@@ -102,7 +103,7 @@ class CrashTest {
     @Test
     void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "On nodes 1 and 3: Let only the complete replicas", "Start nodes 1 and 3, in any order");
+        assertInOrder(said, "On nodes 1 and 3: Let Kafka elect only complete replicas", "Start nodes 1 and 3, in any order");
         assertFalse(said.contains("Stop Kafka"), said);
     }
 

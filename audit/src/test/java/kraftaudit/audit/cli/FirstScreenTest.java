@@ -27,7 +27,7 @@ class FirstScreenTest {
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
         controllers-lost | audit | No controller was copied > kraft-audit recover > Also | No problem
         scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
-        reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > if there is no old log | no obstacle
+        reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If there is no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
         disk-replaced | audit | Controller 2 has a new disk > add-controller | no vote in that set
@@ -36,7 +36,7 @@ class FirstScreenTest {
         power-loss-after | audit | 19 partitions were offline for up to 53 s | for up to 4 s
         power-loss-after | incidents | 19 partitions | has truncated its log
         short-tail-after | incidents | broker 3 stopped sending heartbeats | rolling restart
-        short-tail-before | audit | ACT NOW > The quorum has no leader > Also | It is over
+        short-tail-before | audit | ACT NOW > The quorum may have no leader > Also | It is over
         stale-survivor-gone-back | audit | DOWN > orders-1 > later leader epoch > kraft-audit recover | No problem
         power-loss-collected | audit | Do not start nodes 1, 2 and 3 yet > Leave Kafka stopped > kraft-audit collect | Start node
         """)

@@ -133,7 +133,7 @@ class IncompleteCapturesTest {
         assertEquals(List.of("EPOCH_DATA 3", "LATER_CHANGE 3"), proofs(0, "--stopped"));
         String text = flat("audit", "--details", folder);
         assertTrue(text.contains("whether voters 1, 2, 3, 4, 5, 6 of offset 8 were committed: a copy of another voter or a high "
-            + "watermark recorded at the time (--high-watermark) may show what was committed"), text);
+            + "watermark recorded at the time (--high-watermark) may decide it"), text);
         assertFalse(text.contains("--stopped would decide"), "it would not");
         String compared = flat("compare", folder);
         assertTrue(compared.contains("1 of 5 have a copy here")

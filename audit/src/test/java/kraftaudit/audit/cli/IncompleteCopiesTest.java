@@ -53,9 +53,10 @@ class IncompleteCopiesTest {
         Files.createDirectory(folder.resolve("node2/data"));
         String said = audit();
         assertTrue(said.contains("--cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers"), said);
-        assertTrue(said.contains("On nodes 1 and 3: Let only the complete replicas") && said.contains("Only then start node 2"),
+        assertTrue(said.contains("On nodes 1 and 3: Let Kafka elect only complete replicas") && said.contains("Only then start "
+            + "node 2"),
             said);
-        assertFalse(said.contains("Collect the node"), said);
+        assertFalse(said.contains("Collect the files") || said.contains("or run the command below"), said);
     }
 
     @Test

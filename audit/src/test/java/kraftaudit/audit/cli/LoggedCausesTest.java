@@ -68,7 +68,7 @@ class LoggedCausesTest {
     void theRecordThatRemovedACredentialLeads() throws Exception {
         JsonNode audit = audit(input("interbroker-user-removed"));
         assertEquals(List.of("DOWN CREDENTIAL []"), typedDiagnoses(audit));
-        assertHas(audit.at("/diagnoses/0/why/0").asText(), "removed at 2026-12-26 18:37:46Z (offset 95)");
+        assertHas(audit.at("/diagnoses/0/cause").asText(), "removed at 2026-12-26 18:37:46Z (offset 95)");
         assertEquals(1, audit.get("plan").size());
     }
 

@@ -76,7 +76,8 @@ class LoggedTroubleTest {
         Ran ran = auditWith(LOGS.resolve("out-of-memory/node1/logs/server.log.xz"),
             text -> text.replace("[2026-12-26", "[2026-12-27").replace("startTimeMs", "time")
                 .replace("kRaftAuditSampleClust3", WrittenCapture.ID));
-        assertTrue(ran.flat().matches("AT RISK Node 1 reported at [-0-9 :]+: OutOfMemoryError: Java heap space.*"), ran.out());
+        assertTrue(ran.flat().matches("AT RISK Node 1 reported a problem at [-0-9 :]+: OutOfMemoryError: Java heap space.*"),
+            ran.out());
     }
 
     @Test
@@ -90,7 +91,8 @@ class LoggedTroubleTest {
     @Test
     void textLogsAloneAreShownButAreNoAudit() {
         Ran ran = Ran.run("audit", LOGS.resolve("out-of-memory").toString());
-        assertTrue(ran.flat().startsWith("Node 1 reported at 2026-12-25 21:08:04Z: OutOfMemoryError: Java heap space, in "
+        assertTrue(ran.flat().startsWith("Node 1 reported a problem at 2026-12-25 21:08:04Z: OutOfMemoryError: Java heap "
+            + "space, in "
             + "Processor. It logged this 3 times"), ran.out());
         assertTrue(ran.flat().contains("The process kept running"), ran.out());
         assertTrue(ran.flat().contains("Only text logs were found"), ran.out());
@@ -114,8 +116,8 @@ class LoggedTroubleTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "voters-changed | ACT NOW | controller.quorum.voters lists 1, 2 and 3 | N02 H10",
-        "voters-dropped | DOWN | without controller.quorum.voters | N02 H10",
+        "voters-changed | ACT NOW | controller.quorum.voters lists nodes 1, 2 and 3 | N02 H10",
+        "voters-dropped | DOWN | controller.quorum.voters is not set | N02 H10",
         "untrusted-certificates | DOWN | a TLS certificate is not trusted | H10 E13",
         "zookeeper-authorizer | DOWN | AclAuthorizer | H10 N13",
         "no-private-key | DOWN | keystore has no private key | H10",
@@ -192,7 +194,7 @@ class LoggedTroubleTest {
         Ran ran = forge(lines);
         assertTrue(ran.flat().startsWith("UNCERTAIN Only a text log says this") && !ran.out().contains("What to do"), ran.out());
         assertEquals(0, ran.code());
-        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do This line stands among those of a coordinator"));
+        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do A client could have forged this line"));
     }
 
     @ParameterizedTest

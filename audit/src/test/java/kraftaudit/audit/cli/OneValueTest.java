@@ -228,8 +228,11 @@ class OneValueTest {
         for (JsonNode diagnosis : diagnoses) {
             String summary = diagnosis.get("summary").asText();
             if (summary.contains(" keeps reporting a problem: ") || summary.contains(" has an unresolved problem: ")) {
+                String told = summary + " " + diagnosis.get("cause").asText();
+                // Only the audit knows whether to call the node a broker or a controller.
                 assertTrue(logs.get("trouble").valueStream().filter(trouble -> trouble.get("lasts").asBoolean())
-                    .anyMatch(trouble -> summary.contains(trouble.get("summary").asText())), summary);
+                    .map(trouble -> trouble.get("summary").asText().replaceFirst("^Node", ""))
+                    .anyMatch(sentences -> Stream.of(sentences.split("(?<=\\.) ")).allMatch(told::contains)), told);
             }
         }
     }

@@ -91,7 +91,7 @@ class OperatorQuestionsTest {
 
     @Test
     void anUnusedHighWatermarkIsNamedOnTheFirstScreen() {
-        assertTrue(Ran.run("audit", "--details", LOST).flat().contains("--high-watermark 70@3 decides it"));
+        assertTrue(Ran.run("audit", "--details", LOST).flat().contains("in epoch 3, add --high-watermark 70@3"));
         assertTrue(Ran.run("audit", "--high-watermark", "9999", LOST).flat()
             .contains("--high-watermark 9999 was not used: no copy holds record 9998"));
         assertTrue(Ran.run("audit", "--high-watermark", "70@1", LOST).flat()

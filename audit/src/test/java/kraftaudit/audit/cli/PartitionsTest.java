@@ -100,23 +100,23 @@ class PartitionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13: it would discard
-        unclean-2-elected | incidents | at most 263 committed messages (still in node13/data)
+        unclean-2-elected | incidents | between 207 and 263 committed messages (still in node13/data)
         unclean-3-truncated | incidents | the files no longer tell
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
         unclean-1-offline | partitions | Do not start brokers 11, 12 and 13 yet
         unclean-2-elected/node13 | partitions | broker 13: unknown
         reformatted-1-one-copy-left | partitions | Stop the controllers now
-        unclean-without-gap | audit | unknown without the partition folders
+        unclean-without-gap | audit | Only the partition folders can show how many messages were lost
         choose-4.4.0 | audit | folder-gone-0 has no folder on broker 13
         choose-4.4.0 | partitions --format=json | elect folder-gone N9IPsmRLQoqQf8b9OAkPrg 0 12,11
         unknown-topic | audit | refuses to start: Kafka cannot replay the record at offset 59
         scale-1-to-3 | audit | at offset 30 of node1, and only node1 still has the old topics (orders)
         reformatted-2-epoch-overtaken | audit | joined to the first at offset 78 of node11
         reformatted-3-all-stray | audit | The controller was formatted again
-        metadata-wiped-before | audit | Do not start broker 1: the metadata log is gone
+        metadata-wiped-before | audit | Do not start broker 1: without its metadata log, which is gone
         no-topic-id-before | audit | orders-0 would start empty and lose 10 committed messages
-        jbod-removed | audit | without the log directory that holds the only replica in sync of orders-1
-        new-id-on-one-disk | audit | Broker 1 refuses to start: node1/d2 has the cluster id
+        jbod-removed | audit | orders-1 with an empty folder, because the log directory with the only replica in sync
+        new-id-on-one-disk | audit | Node 1 refuses to start: node1/d2 has the cluster id
         lost-meta | audit | cluster.id=fieldCaseCluster00000A, node.id=1 and directory.id=C8E4dnig2XwHjtrwB5iFYg
         ghost-broker | audit | unregister --id 5
         small-segment-bytes-before | audit | Kafka 4.4 does not start with segment.bytes=100000
@@ -124,7 +124,7 @@ class PartitionsTest {
         removed-configs-before | audit --upgrade-to 4.4 | drops message.format.version (topic legacy)
         removed-configs-after | audit | No problem found
         folders-4.4.0 | audit --upgrade-to 4.0 | Kafka 4.0 cannot read metadata.version 33
-        migration-1-waiting | audit | until the controller has heard from broker 12
+        migration-1-waiting | audit | is waiting for broker 12 to register
         migration-1-waiting | state --kind acl | ZooKeeper still held
         migration-not-enabled | audit | is not enabled
         migration-not-enabled | state --kind topic | ZooKeeper still held

@@ -77,7 +77,7 @@ class SecondDefectTest {
     @Test
     void brokersThatLostTheEndOfTheirMetadataLogsStillCrashedTogether() {
         has(plan(crash("broker-metadata-tails")), "If brokers 1, 2 and 3 are down, do not start them yet",
-            "complete replicas of 12 partitions", "Start nodes 1, 2, 3 and 7");
+            "complete replicas as leaders for 12 partitions", "Start brokers 1, 2 and 3 and controller 7");
     }
 
     /** Node 2's ledger-0 has 0-55 and 64-79, and node 3's ledger-2 has 0-47 and 62-79. Only node 1 has all of ledger-2. */
@@ -111,7 +111,8 @@ class SecondDefectTest {
 
     @Test
     void anOpenTransactionIsNamedAndTheOnlyControllerIsStarted() {
-        has(plan(crash("commit-marker-lost")), "payments-1 end in an open transaction", "Start nodes 1, 2, 3, 4 and 7");
+        has(plan(crash("commit-marker-lost")), "payments-1 end in an open transaction", "Start brokers 1, 2, 3 and 4 and "
+            + "controller 7");
     }
 
     /** Broker 13 is the last known leader of four offline partitions, and its disk is empty. */
@@ -133,7 +134,7 @@ class SecondDefectTest {
         Captures.unpack(crash("replica-into-metadata-dir"), folder);
         Samples.copy(folder.resolve("node11/data/invoices-0"), folder.resolve("node13/metadata/invoices-0"));
         has(Ran.run("partitions", "--stopped", "--topic", "invoices", folder.toString()).flat(), "broker 13 UNUSED",
-            "Let only the complete replicas");
+            "Let Kafka elect only complete replicas");
         JsonNode diagnosis = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", folder.toString()).out())
             .get("diagnoses").get(0);
         has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "A start can destroy", "invoices-0");
@@ -260,7 +261,7 @@ class SecondDefectTest {
         log[position] ^= 1;
         Files.write(folder.resolve(node).resolve(METADATA), log);
         has(plan(folder, "--stopped"), "move __cluster_metadata-0 out of the log directory",
-            "On nodes " + others + ": Let only the complete replicas",
+            "On nodes " + others + ": Let Kafka elect only complete replicas",
             "Start nodes " + others);
     }
 
@@ -324,9 +325,9 @@ class SecondDefectTest {
         Path disk = Files.createDirectories(archives.resolve("new/data"));
         Path settings = Files.writeString(archives.resolve("server.properties"), "node.id=13\nprocess.roles=broker\nlog.dirs="
             + disk);
-        has(plan(folder, "--stopped"), "On broker 13: Collect the node");
+        has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, or run the command below");
         collect(folder.resolve("node13.tar"), disk, settings);
-        has(plan(folder, "--stopped"), "Let only the complete replicas", "Start nodes 1, 11, 12 and 13");
+        has(plan(folder, "--stopped"), "Let Kafka elect only complete replicas", "Start controller 1 and brokers 11, 12 and 13");
     }
 
     @Test

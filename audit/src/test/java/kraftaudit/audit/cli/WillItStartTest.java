@@ -53,13 +53,13 @@ class WillItStartTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "new-broker-other-id | Broker 2 refuses to start",
+        "new-broker-other-id | Node 2 refuses to start",
         "offsets-rf-3 | No consumer group can work",
-        "authorizer-no-super-user | are not in super.users",
+        "authorizer-no-super-user | is not in super.users",
         "scram-on-controllers | they log in to each other with SCRAM-SHA-256",
         "future-promoted | with a *-future folder that lacks the newest messages",
-        "dir-not-in-log-dirs-after | it does not serve the messages in",
-        "min-isr-3.6.2 | 1 partition is below min ISR"})
+        "dir-not-in-log-dirs-after | are not served, because that directory is not in log.dirs",
+        "min-isr-3.6.2 | strict-0 is below min ISR"})
     void theFilesAloneShowTheCause(String name, String words) throws IOException {
         String said = audit(without(copy(name), "logs"));
         assertTrue(said.substring(0, said.indexOf("What to do")).contains(words), said);
@@ -181,7 +181,7 @@ class WillItStartTest {
         Path capture = copy("migration-5-finalised");
         Files.write(capture.resolve("node11/server.properties"), Files.readAllBytes(capture.resolve("node12/server.properties")));
         String said = audit(capture);
-        assertTrue(said.contains("node11/server.properties, which is probably not the file") && !said.contains("refuses"), said);
+        assertTrue(said.contains("node11/server.properties, which may not be the file") && !said.contains("refuses"), said);
     }
 
     @Test

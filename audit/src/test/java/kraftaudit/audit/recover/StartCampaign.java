@@ -46,7 +46,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class StartCampaign {
     private static final Path TOOLS = Path.of("samples/harness/Tools.java");
-    private static final Pattern SETTING = Pattern.compile("Set ([a-z.]+)=(\\S+) in its settings(?:, without (\\S+)\\.)?");
+    private static final Pattern SETTING =
+        Pattern.compile("Set ([a-z.]+)=(\\S+) in its settings(?:, in place of any (\\S+)\\.)?");
     private static final int GHOST = 21;
 
     private final RealCluster cluster;
