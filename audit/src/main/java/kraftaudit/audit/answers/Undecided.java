@@ -106,8 +106,9 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         }
         long end = main.held().endOffset();
         int epoch = main.held().lastEpoch().getAsInt();
-        return "at the end of the log" + (history.options().highWatermark().isPresent() ? "" : "; if kafka-metadata-quorum "
-            + "showed high watermark " + end + " in epoch " + epoch + ", add --high-watermark " + end + "@" + epoch);
+        return "at the end of the log" + (history.options().highWatermark().isPresent() ? ""
+            : "; if kafka-metadata-quorum showed high watermark " + end + " in epoch " + epoch
+                + ", add --high-watermark " + end + "@" + epoch);
     }
 
     /** This answer, with rules that could not be decided, and with what followed a log that is not complete here. */

@@ -88,7 +88,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
 
     /**
      * Such as {@code brokers 11 and 12} or {@code controller 1 and broker 11}. If one of them has both roles, all are
-     * called nodes. All are named.
+     * called nodes. None is left out.
      */
     public String name(List<Integer> ids) {
         Map<String, List<Integer>> byRole = ids.stream()

@@ -73,8 +73,8 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Let Kafka elect only complete replicas as leaders for " + Names.count(repair.batch().elections().size(),
-                "partition")
+            : "Let Kafka elect only complete replicas as leaders for "
+                + Names.count(repair.batch().elections().size(), "partition")
                 + ". The script adds one batch to the metadata log, and switches unclean leader election off for "
                 + (repair.batch().topics().size() == 1 ? "the topic." : "those topics.");
         actions.add(Action.keepDown(cluster.down()));

@@ -129,8 +129,8 @@ final class IdentityChecks {
                 : Action.of(Type.REPAIR_FILES, "Mount this node's own disk there. This one belongs to node " + disk.nodeId()
                 .getAsInt() + "."));
         } else if (isTwin(disk)) {
-            refuses(disk.label() + " has the directory id of another log directory", rewrite(disk, true, "Replace the file, "
-                + "which is a copy from another directory"));
+            refuses(disk.label() + " has the directory id of another log directory",
+                rewrite(disk, true, "Replace the file, which is a copy from another directory"));
         }
     }
 
@@ -154,9 +154,8 @@ final class IdentityChecks {
         boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
             .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
         return Action.of(Type.REPAIR_FILES, first + "If a disk should be mounted there, mount it. If it is a new one, format it. "
-            + "This command leaves the other directories as they are." + (joins ? " Do not add --standalone, which would begin "
-            + "a second quorum."
-            : ""))
+            + "This command leaves the other directories as they are."
+            + (joins ? " Do not add --standalone, which would begin a second quorum." : ""))
             .run("kafka-storage.sh format --config server.properties --ignore-formatted --cluster-id="
                 + Quote.shell(clusterId().orElse("ID")) + (joins ? " --no-initial-controllers" : ""));
     }

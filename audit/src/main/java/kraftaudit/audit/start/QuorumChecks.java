@@ -122,8 +122,8 @@ final class QuorumChecks {
                 + VOTERS + " is not set", fix));
         } else if (!configured.isEmpty() && !known.isEmpty() && !configured.equals(known)) {
             return Optional.of(Problem.of("N02", settings.isController() ? Effect.ENDANGERS : Effect.AT_RISK, node, VOTERS
-                + " lists " + Names.nodes("node", configured) + (known.size() == 1 ? ", but the only voter is " : ", but the "
-                + "voters are ") + Names.nodes("node", known)
+                + " lists " + Names.nodes("node", configured)
+                + (known.size() == 1 ? ", but the only voter is " : ", but the voters are ") + Names.nodes("node", known)
                 + (settings.isController() ? ". A node without the metadata could become the leader" : ""), fix));
         }
         return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, controllers(settings)))
