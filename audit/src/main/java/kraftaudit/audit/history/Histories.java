@@ -102,6 +102,11 @@ public final class Histories {
         return absences.reach(lostLead);
     }
 
+    /** Whether calls to a leader that was cut off still fail at the end. */
+    public boolean isFormerLeaderOutOfReach() {
+        return lostLeads().stream().map(this::reach).anyMatch(Reachability.BROKEN::equals);
+    }
+
     /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */
     public Blame blame(List<Integer> ids) {
         List<NodeHistory> all = ids.stream().map(this::node).toList();

@@ -100,7 +100,8 @@ final class SameEvent {
         }
         boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty()
             || nodes.all().stream().map(Histories.of(analysis)::node).anyMatch(NodeHistory::isAway);
-        return nodeDown || rootCauses(trouble, Urgency.AT_RISK).isEmpty()
+        boolean missesLeader = LogTrouble.isAboutPeers(event) && Histories.of(analysis).isFormerLeaderOutOfReach();
+        return nodeDown || missesLeader || rootCauses(trouble, Urgency.AT_RISK).isEmpty()
             && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
     }
 

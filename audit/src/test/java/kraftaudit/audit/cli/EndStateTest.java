@@ -56,6 +56,14 @@ class EndStateTest {
         assertEquals(List.of(), typedDiagnoses(audit(input("forwarded-controller-ports"))));
     }
 
+    /** Kafka 3.9.1, with all calls to controller 1 dropped while it led. Its own calls got through. */
+    @Test
+    void heartbeatsThatTimeOutStandUnderTheLeaderThatIsCutOff() throws Exception {
+        List<String> lasting = typedDiagnoses(audit(input("leader-cut-off-one-way"))).stream()
+            .filter(diagnosis -> !diagnosis.startsWith("UNCERTAIN")).toList();
+        assertEquals(List.of("AT_RISK CUT_OFF [1]"), lasting);
+    }
+
     @Test
     void aBrokerThatWentDownWithTheQuorumGetsItsStart(@TempDir Path folder) throws Exception {
         String nodes = CausesTest.input(folder, "forwarded-controller-ports");

@@ -3,6 +3,7 @@ package kraftaudit.replay.nodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.FailedCalls.Purpose;
@@ -94,15 +95,24 @@ final class Contacts {
      * timed out, they still do, and no call to another controller does.
      */
     Optional<FailedCalls> oneWay(int node, int leader, long elected, long time) {
-        List<Call> timeouts = all.stream().filter(call -> call.isToController() && call.failed().timedOut())
-            .filter(call -> call.failed().peer() >= 0 && call.failed().first().millis() < time)
-            .filter(call -> call.failed().last().millis() > elected - REPEATED_WITHIN_MS).toList();
-        boolean onlyToLeader = timeouts.stream().allMatch(call -> call.failed().peer() == leader && call.caller() != leader);
-        long missedIt = timeouts.stream().filter(call -> call.goesOnAt(elected)).map(Call::caller).distinct().count();
-        if (!onlyToLeader || missedIt < 2) {
+        List<Call> timeouts = timeoutsOnlyTo(leader,
+            call -> call.failed().first().millis() < time && call.failed().last().millis() > elected - REPEATED_WITHIN_MS);
+        if (!severalCallers(timeouts, call -> call.goesOnAt(elected))) {
             return Optional.empty();
         }
         return timeouts.stream().filter(call -> call.caller() == node && call.goesOnAt(time)).map(Call::failed).findFirst();
+    }
+
+    /** The timeouts of other nodes' calls to a controller in a period; none if a call to any other controller timed out too. */
+    private List<Call> timeoutsOnlyTo(int controller, Predicate<Call> inPeriod) {
+        List<Call> timeouts = all.stream().filter(call -> call.isToController() && call.failed().timedOut())
+            .filter(call -> call.failed().peer() >= 0).filter(inPeriod).toList();
+        boolean onlyToIt = timeouts.stream().allMatch(call -> call.failed().peer() == controller && call.caller() != controller);
+        return onlyToIt ? timeouts : List.of();
+    }
+
+    private static boolean severalCallers(List<Call> calls, Predicate<Call> counted) {
+        return calls.stream().filter(counted).map(Call::caller).distinct().count() > 1;
     }
 
     private boolean othersMiss(int peer, int except, long time) {
@@ -127,12 +137,9 @@ final class Contacts {
 
     /** Nobody has to call a former leader that finds its successor by itself, so there may be no later calls. */
     private Optional<FailedCalls> missedByOthers(int leader, long time) {
-        List<Call> timeouts = all.stream().filter(call -> call.isToController() && call.failed().timedOut())
-            .filter(call -> call.failed().peer() >= 0 && call.goesOnAt(time)).toList();
-        boolean onlyToLeader = timeouts.stream().allMatch(call -> call.failed().peer() == leader && call.caller() != leader);
-        long fetchers = timeouts.stream().filter(call -> call.failed().purpose() == Purpose.QUORUM).map(Call::caller).distinct()
-            .count();
-        return timeouts.stream().map(Call::failed).findFirst().filter(any -> onlyToLeader && fetchers > 1);
+        List<Call> timeouts = timeoutsOnlyTo(leader, call -> call.goesOnAt(time));
+        boolean severalFetchers = severalCallers(timeouts, call -> call.failed().purpose() == Purpose.QUORUM);
+        return severalFetchers ? Optional.of(timeouts.get(0).failed()) : Optional.empty();
     }
 
     /** Whether a node's own calls to other voters began to fail during an election, or soon after it. */
