@@ -61,6 +61,8 @@ public final class Replicas {
     private Map<Object, Outlook> outlooks;
     private Map<Object, List<Replica>> loaded;
     private final Map<Object, List<Replica>> earlier = new HashMap<>();
+    /** By the name of the topic. */
+    private final Map<String, Boolean> compacted = new HashMap<>();
     private Metadata metadata;
     private NodeStates states;
     private ElectionForecast forecast;
@@ -200,9 +202,10 @@ public final class Replicas {
     }
 
     /** Whether some broker is known to compact a partition. */
-    public boolean mayBeCompacted(Entity partition) {
+    public synchronized boolean mayBeCompacted(Entity partition) {
         loadFolders();
-        return nodes.stream().anyMatch(node -> metadata.isCompacted(partition, node.node()));
+        return compacted.computeIfAbsent(partition.topic().name(),
+            topic -> nodes.stream().anyMatch(node -> metadata.isCompacted(partition, node.node())));
     }
 
     boolean isOnlyCompacted(Entity partition) {

@@ -3,7 +3,6 @@ package kraftaudit.replay.crash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A set of records of one partition. An offset and the leader epoch of its batch identify a record, so two branches can both
@@ -13,6 +12,7 @@ public record Offsets(List<Stretch> stretches) {
     public static final Offsets NONE = new Offsets(List.of());
     /** The epoch of a stretch for which the files show none. It matches every epoch. */
     public static final int ANY_EPOCH = -1;
+    private static final Comparator<Stretch> IN_ORDER = Comparator.comparingInt(Stretch::epoch).thenComparingLong(Stretch::from);
 
     public Offsets {
         stretches = isJoined(stretches) ? List.copyOf(stretches) : joined(stretches);
@@ -51,7 +51,7 @@ public record Offsets(List<Stretch> stretches) {
     private static List<Stretch> joined(List<Stretch> stretches) {
         List<Stretch> sorted = new ArrayList<>(stretches);
         sorted.removeIf(stretch -> stretch.from() >= stretch.to());
-        sorted.sort(Comparator.comparingInt(Stretch::epoch).thenComparingLong(Stretch::from));
+        sorted.sort(IN_ORDER);
         List<Stretch> joined = new ArrayList<>();
         for (Stretch next : sorted) {
             Stretch last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
@@ -69,8 +69,14 @@ public record Offsets(List<Stretch> stretches) {
     }
 
     public Offsets plus(Offsets other) {
-        return other.isEmpty() ? this : new Offsets(Stream.concat(stretches.stream(), other.stretches.stream()).toList());
+        if (other.isEmpty()) {
+            return this;
+        }
+        List<Stretch> both = new ArrayList<>(stretches);
+        both.addAll(other.stretches);
+        return new Offsets(both);
     }
+
     public Offsets minus(Offsets other) {
         if (isEmpty() || other.isEmpty()) {
             return this;
