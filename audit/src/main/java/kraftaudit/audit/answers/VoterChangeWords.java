@@ -27,7 +27,8 @@ final class VoterChangeWords {
     static String lost(CaptureHistory history, Transition change) {
         Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
         return subject(change) + " (offset " + change.offset() + ") was lost: "
-            + next.map(leader -> "controller " + leader.id() + " took over").orElse("the quorum went on") + " without it.";
+            + next.map(leader -> "controller " + leader.id() + " took over").orElse("the quorum went on")
+            + " without that record.";
     }
 
     /** Such as {@code Adding controller 4}. */

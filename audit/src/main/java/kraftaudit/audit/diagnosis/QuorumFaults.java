@@ -253,8 +253,8 @@ final class QuorumFaults {
 
     private static Action checkBuild(Scene scene) {
         return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs, since no release up to 4.4 has "
-            + "KIP-1262. If your build uses another record key or first level than this report assumes, repeat the audit with "
-            + "those numbers in --profile. Otherwise the build has a bug, which its makers should know about.");
+            + "KIP-1262. If your build gives this record another key, or introduces it at another metadata.version, repeat the "
+            + "audit with those numbers in --profile. Otherwise the build has a bug, which its makers should know about.");
     }
 
     private static Fault ofClusterId(Scene scene) {

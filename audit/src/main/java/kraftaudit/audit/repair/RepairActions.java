@@ -62,8 +62,8 @@ public final class RepairActions {
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
-        text += " The topics lose only the offsets that offsets.csv marks as SAVED. You can produce those messages again "
-            + "after the start.";
+        text += " Of these messages, only those with the status SAVED in offsets.csv disappear from their topics. "
+            + "You can produce those again after the start.";
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
     }

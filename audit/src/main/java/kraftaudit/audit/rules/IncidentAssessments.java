@@ -162,8 +162,8 @@ final class IncidentAssessments {
         boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
         if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began earlier than that, because Kafka waits for broker.session.timeout.ms (9 s by default) "
-                + "before it fences a broker.");
+            why.add("The trouble began some seconds before these times: Kafka fences a broker only after "
+                + "broker.session.timeout.ms (9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add("It ended at " + TimeWords.second(incident.until().timestamp()) + ": "
@@ -172,7 +172,7 @@ final class IncidentAssessments {
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
             Change change = incident.before().get(0);
             why.add("A setting changed " + TimeWords.lasted(Math.max(0, incident.from().timestamp() - change.at().timestamp()))
-                + " earlier, which may be unrelated (" + ChangeSentences.of(change) + ").");
+                + " before the trouble began (" + ChangeSentences.of(change) + "). This may be unrelated.");
         }
         return why;
     }

@@ -212,7 +212,7 @@ final class ConnectionChecks {
         Optional<Change> removal = analysis.journal().changes().stream().filter(change -> change.entity().kind() == Kind.USER)
             .filter(change -> !change.at().checkpoint() && mechanisms.stream().anyMatch(change::has))
             .reduce((earlier, later) -> later);
-        Optional<String> removed = removal.map(change -> "the credential of " + change.entity().name() + " was removed at "
+        Optional<String> removed = removal.map(change -> "the credential of user " + change.entity().name() + " was removed at "
             + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")");
         String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
             + "=[password=...], through a listener that needs no such login. If there is none, add one temporarily."

@@ -64,10 +64,11 @@ public final class AbsenceWords {
                 .orElse("Its text log ends without a shutdown or an error, and " + calls
                     .map(line -> "other nodes cannot connect since (" + line + ")").orElse("the process is gone"))
                 + ". A power loss looks the same as a kill.");
-            case FROZEN -> Optional.of(absence.lasts() ? "The process exists, and has logged and fetched nothing since."
+            case FROZEN -> Optional.of(absence.lasts()
+                ? "The process still exists, but has neither logged nor fetched anything since."
                 : "It logged no failed heartbeat until it was back.").filter(any -> absence.reported().isEmpty());
-            case CUT_OFF -> calls.map(line -> "It kept running while its calls failed, and the other nodes reached each other ("
-                + line + ").");
+            case CUT_OFF -> calls.map(line -> "It kept running, but its requests failed (" + line
+                + "). The other nodes could still reach each other.");
             case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their calls timed out ("
                 + line + ").");
             default -> Optional.empty();
@@ -84,7 +85,7 @@ public final class AbsenceWords {
         String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
             case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " has a new, empty disk"));
-            case DISK_RESTORED -> Optional.of("The log directory of " + name + " is older than its last process. Either "
+            case DISK_RESTORED -> Optional.of("The data of " + name + " ends before Kafka last ran there. Either "
                 + "its disk was restored from a snapshot, or the copy is old.");
             default -> Optional.empty();
         };

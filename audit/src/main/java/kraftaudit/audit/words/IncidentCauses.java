@@ -165,8 +165,8 @@ record IncidentCauses(Incident incident, Naming naming) {
         List<Integer> early = incident.nodes(Episode.Type.VOTER_ENDS_EARLY);
         List<String> clauses = new ArrayList<>();
         if (!down.isEmpty()) {
-            clauses.add(naming.of("controller", down) + " stopped following the log " + behind(Episode.Type.VOTER_DOWN)
-                + " before the others");
+            clauses.add(naming.of("controller", down) + " stopped following the metadata log, which goes on for "
+                + behind(Episode.Type.VOTER_DOWN) + " in the other copies");
         }
         if (!early.isEmpty()) {
             clauses.add(naming.of("controller", early) + Names.verb(early.size(), "was down or was copied earlier: its log ends ",

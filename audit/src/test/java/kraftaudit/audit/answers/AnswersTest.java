@@ -33,7 +33,8 @@ class AnswersTest {
     void aLostVoterChange() throws Exception {
         Answers answers = answers("lost-voter-change");
         ClusterAnswers cluster = answers.clusters().get(0);
-        assertEquals("Adding controller 4 (offset 54) was lost: controller 3 took over without it.", answers.headline());
+        assertEquals("Adding controller 4 (offset 54) was lost: controller 3 took over without that record.",
+            answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));
         assertEquals(List.of(cluster.lastChange().change().orElseThrow()), answers.told());
