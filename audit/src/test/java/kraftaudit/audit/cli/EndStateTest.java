@@ -64,6 +64,14 @@ class EndStateTest {
         assertEquals(List.of("AT_RISK CUT_OFF [1]"), lasting);
     }
 
+    /** Kafka 4.4.0. Node 1 was restarted at 06:50:48 with the others, was frozen at 06:51:29, and was fenced at 06:51:40. */
+    @Test
+    void anEarlierRestartIsNoPartOfALaterFailure() throws Exception {
+        JsonNode audit = audit(input("frozen-after-rolling-restart"));
+        assertHas(audit.get("diagnoses").toString(), "06:51:40Z");
+        assertFalse(audit.get("diagnoses").toString().contains("06:50:48"));
+    }
+
     @Test
     void aBrokerThatWentDownWithTheQuorumGetsItsStart(@TempDir Path folder) throws Exception {
         String nodes = CausesTest.input(folder, "forwarded-controller-ports");

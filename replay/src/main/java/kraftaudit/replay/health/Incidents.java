@@ -215,7 +215,10 @@ public final class Incidents {
         } else if (episode.type() != Episode.Type.CONTROLLER_RESTART) {
             return Optional.empty();
         }
+        // If the node's broker was down when its controller registered, the restart belongs to that absence and to no other.
+        Optional<Episode> meanwhile = facts.downAt(episode.node(), episode.from().offset());
         Predicate<Episode> ownBroker = down -> down.node() == episode.node() && down.isFailure() && !down.isStall()
+            && meanwhile.orElse(down).equals(down)
             && down.began().time() - from <= Thresholds.AFTERMATH
             && from - down.until(end).timestamp() <= Thresholds.AFTERMATH;
         Predicate<Episode> silence = pause -> pause.type() == Episode.Type.NO_QUORUM_LEADER && from >= pause.began().time()
