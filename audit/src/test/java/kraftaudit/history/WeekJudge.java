@@ -50,7 +50,7 @@ final class WeekJudge {
         JsonNode worst = notes.get(2);
         assertEquals(Optional.of(Severity.NOTE), report.worst());
         assertTrue(Answers.of(report).headline().startsWith("Brokers 104 and 108 stopped sending heartbeats, and "
-            + worst.get("offline") + " partitions were offline for at least 11 min from 2026-12-19 02:13:00Z"),
+            + worst.get("offline") + " partitions were offline for at least 11 min, starting at 2026-12-19 02:13:00Z"),
             Answers.of(report).headline());
         assertEquals(1, analysis.unplanned().stream().filter(one -> !PlantedWeek.isLagDuringRestart(one)).count());
         assertEquals(worst.get("ledButBelowMinIsr").asInt(), analysis.unplanned().get(0).belowMinIsr().partitions());

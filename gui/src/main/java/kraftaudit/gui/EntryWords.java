@@ -45,7 +45,7 @@ record EntryWords(String what, String when) {
         if (entry instanceof Entry.Happened happened) {
             Incident incident = happened.incident();
             return new EntryWords(English.sentences(List.of(IncidentWords.summary(incident))),
-                TimeWords.second(incident.from().timestamp())
+                TimeWords.second(incident.began())
                 + (incident.lasts() ? ", ongoing" : ", over after " + IncidentWords.duration(incident))
                 + (incident.status() != Status.UNPROVEN ? "" : ", " + word(incident.status())));
         }

@@ -119,7 +119,7 @@ final class Tables {
         String ofChanges = excerpt.changes().isPresent() ? scope + range
             : exploration.unreadable().map(why -> "can be shown: " + why).orElse("yet: the log is being read …");
         long began = story.diagnosis().map(diagnosis -> diagnosis.time().orElse(0))
-            .or(() -> story.incident().map(incident -> incident.from().timestamp())).orElse(0L);
+            .or(() -> story.incident().map(incident -> incident.began())).orElse(0L);
         changes.show(() -> new RowTable.Rows<>(excerpt.changes(span), ofChanges, row -> row.at().timestamp() >= began));
         boolean hasLogs = !exploration.explorer().report().textLogs().nodes().isEmpty();
         String ofLogs = hasLogs ? scope + range : "can be shown: the capture has no text logs such as server.log";

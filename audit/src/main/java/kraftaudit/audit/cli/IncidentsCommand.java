@@ -78,6 +78,9 @@ final class IncidentsCommand extends CaptureCommand {
             if (format.format() == FormatOption.Format.TEXT) {
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
                     (period.isGiven() ? part.given() : "") + (wanted.isAll() ? "" : " for these options"), details);
+                if (!period.isGiven() && wanted.isAll()) {
+                    IncidentsText.writeUnrecorded(page, capture.analysis(cluster).orThrow());
+                }
                 outside.forEach(sentence -> page.line(0, 2, sentence));
             } else {
                 tellOfMissing(outside);

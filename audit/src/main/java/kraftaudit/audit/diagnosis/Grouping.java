@@ -164,7 +164,10 @@ final class Grouping {
         return !voters.isEmpty() && ids.stream().anyMatch(id -> !voters.contains(id) && nodes.liveness(id).mayHaveLostWrites());
     }
 
-    /** The most urgent first. Among equals the worse incident comes first, and otherwise the graver finding. */
+    /**
+     * The most urgent first. Among equals the worse incident comes first, and otherwise the graver finding. Of what is over, the
+     * causes stand before their consequences.
+     */
     List<Group> ranked() {
         List<Group> all = groups.values().stream().distinct().toList();
         List<Group> ranked = new ArrayList<>(all);
@@ -185,7 +188,9 @@ final class Grouping {
             urgencies.put(group, urgency);
             order.put(group, group.incident().map(places::get).orElse(urgency == Urgency.OVER ? Integer.MAX_VALUE : -1));
         }
-        ranked.sort(Comparator.<Group, Urgency>comparing(urgencies::get).thenComparing(order::get));
+        ranked.sort(Comparator.<Group, Urgency>comparing(urgencies::get)
+            .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
+            .thenComparing(order::get));
         return ranked;
     }
 }

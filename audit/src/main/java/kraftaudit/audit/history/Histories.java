@@ -1,6 +1,7 @@
 package kraftaudit.audit.history;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,12 +37,15 @@ public final class Histories {
     private final List<Absence> noticed;
     private final Absences absences;
     private final Remedies remedies;
+    private final List<Absence> lostLeads;
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
         noticed = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
         absences = Absences.of(analysis.cluster(), analysis.textLogs());
         remedies = new Remedies(analysis.textLogs(), credentialStored(analysis));
+        Set<Term> told = noticed.stream().flatMap(absence -> absence.lostTerm().stream()).collect(Collectors.toSet());
+        lostLeads = absences.lostLeads().stream().filter(absence -> !told.contains(absence.lostTerm().orElseThrow())).toList();
     }
 
     private static OptionalLong credentialStored(Analysis analysis) {
@@ -93,18 +97,26 @@ public final class Histories {
 
     /** The leaders that froze or were cut off, unless an incident has that already. */
     public List<Absence> lostLeads() {
-        Set<Term> told = noticed.stream().flatMap(absence -> absence.lostTerm().stream()).collect(Collectors.toSet());
-        return absences.lostLeads().stream().filter(absence -> !told.contains(absence.lostTerm().orElseThrow())).toList();
+        return lostLeads;
+    }
+
+    /** Whether the files show why a leader was lost during an incident. */
+    public boolean losesLeaderForKnownCause(Incident incident) {
+        return Stream.concat(noticed.stream(), lostLeads.stream())
+            .filter(absence -> absence.lostTerm().isPresent() && absence.cause().isShown())
+            .anyMatch(absence -> absence.from() >= incident.began() && absence.from() <= incident.until().timestamp());
+    }
+
+    /** The absences that no record of the metadata log shows, and so no incident, in the order of time. */
+    public List<Absence> unrecorded(List<Integer> ids) {
+        Stream<Absence> atEnd = ids.stream().map(this::node).filter(node -> node.absences().stream().noneMatch(Absence::lasts))
+            .flatMap(node -> node.failure().stream());
+        return Stream.concat(lostLeads.stream(), atEnd).sorted(Comparator.comparingLong(Absence::from)).toList();
     }
 
     /** See {@link Absences#reach}. */
     public Reachability reach(Absence lostLead) {
         return absences.reach(lostLead);
-    }
-
-    /** Whether calls to a leader that was cut off still fail at the end. */
-    public boolean isFormerLeaderOutOfReach() {
-        return lostLeads().stream().map(this::reach).anyMatch(Reachability.BROKEN::equals);
     }
 
     /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */

@@ -13,6 +13,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
 import kraftaudit.replay.nodes.QuorumAtEnd.Voter;
@@ -39,7 +40,8 @@ public final class QuorumSigns {
         List<Integer> behind = analysis.unplanned().stream()
             .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
         List<Voter> voters = voters(analysis, copies).stream()
-            .map(id -> new Voter(id, analysis.replicas().liveness(id), behind.contains(id), hasNoLog(analysis, id))).toList();
+            .map(id -> new Voter(id, analysis.replicas().liveness(id), behind.contains(id), hasNoLog(analysis, id),
+                isGone(analysis, id))).toList();
         List<Term> terms = analysis.cluster().branches().stream()
             .flatMap(branch -> Term.of(analysis.cluster(), branch).stream()).toList();
         return QuorumAtEnd.of(voters, ballots, terms, Math.max(0, analysis.last().epoch()));
@@ -53,6 +55,12 @@ public final class QuorumSigns {
         return analysis.last().offset() >= 0 && here
             && analysis.cluster().copies().stream().noneMatch(copy -> copy.id().nodeId().equals(OptionalInt.of(node)))
             && analysis.nodes().stream().noneMatch(copy -> copy.id() == node && copy.disks().get(0).hasMetadataLog());
+    }
+
+    /** Voters that are cut off may still elect a leader among themselves. */
+    private static boolean isGone(Analysis analysis, int voter) {
+        return Histories.of(analysis).node(voter).failure()
+            .filter(absence -> absence.cause() == CauseKind.KILLED || absence.cause() == CauseKind.FROZEN).isPresent();
     }
 
     private static Optional<QuorumState> state(CopyHistory copy) {

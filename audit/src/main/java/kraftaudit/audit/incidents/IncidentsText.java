@@ -2,10 +2,14 @@ package kraftaudit.audit.incidents;
 
 import java.util.List;
 import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Overview;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.StatedCause;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.CourseWords;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentFactSheet;
@@ -13,6 +17,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 
 /** Incidents for people. */
 public final class IncidentsText {
@@ -41,6 +46,19 @@ public final class IncidentsText {
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
             page.line(2, 4, TimeWords.second(routine.from().timestamp()) + "  " + IncidentWords.duration(routine) + "  "
             + IncidentWords.summary(routine)));
+    }
+
+    /** What happened to nodes without leaving a record, so that it is in no incident. */
+    public static void writeUnrecorded(Page page, Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
+        List<Absence> absences = Histories.of(analysis).unrecorded(nodes.all());
+        if (!absences.isEmpty()) {
+            page.heading("Shown by the text logs, but not by the metadata log");
+        }
+        for (Absence absence : absences) {
+            page.line(2, 4, TimeWords.second(absence.from()) + "  " + AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
+                + (absence.lasts() ? ", and is not back" : ""));
+        }
     }
 
     private static void incident(Page page, int rank, Incident incident, ChosenIncidents chosen, boolean details) {

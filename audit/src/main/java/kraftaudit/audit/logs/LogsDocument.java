@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.logs.trouble.LogTrouble;
-import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
@@ -74,7 +73,7 @@ public record LogsDocument(int schemaVersion, List<TroubleEntry> trouble, List<N
     private static TroubleEntry entry(LogTrouble trouble) {
         Optional<KnownMessage> known = trouble.cause().flatMap(LogEvent::known);
         return new TroubleEntry(trouble.node().clusterId(), trouble.node().nodeId(), trouble.kind(), trouble.kind().severity(),
-            English.sentences(List.of(LogWords.trouble(trouble))) + ".", trouble.cause().map(LogEvent::kind),
+            Stories.of(trouble).sentences(), trouble.cause().map(LogEvent::kind),
             known.map(KnownMessage::means), known.map(KnownMessage::advice).filter(any -> !trouble.mayBeForged()),
             trouble.mayBeForged(), trouble.blame().kind().name(), trouble.blame().nodes(), trouble.lasts());
     }

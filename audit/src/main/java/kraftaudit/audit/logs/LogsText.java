@@ -10,6 +10,8 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.Stories;
+import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.report.Page;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
@@ -74,28 +76,40 @@ public final class LogsText {
             return;
         }
         LogTrouble first = logs.trouble().get(0);
-        List<String> story = LogWords.story(first, LogWords.node(first.node()));
-        page.line(0, 0, English.sentences(story.subList(0, 1)) + ".");
-        if (story.size() > 1) {
-            page.line(2, 2, English.sentences(story.subList(1, story.size())) + ".");
-        }
+        Tale story = Stories.of(first);
+        page.line(0, 0, story.summary());
+        story.rest().ifPresent(rest -> page.line(2, 2, rest));
         first.cause().ifPresent(cause -> {
             page.line(2, 9, "Where  " + cause.line());
-            LogWords.exceptionBeyond(sentence(first), cause).ifPresent(words -> page.line(2, 9, "Trace  " + words));
+            LogWords.exceptionBeyond(story.sentences(), cause).ifPresent(words -> page.line(2, 9, "Trace  " + words));
             Optional<KnownMessage> known = cause.known().filter(entry -> !entry.means().isEmpty());
             known.ifPresent(entry -> page.line(2, 9, "Means  " + entry.means()));
-            page.line(2, 9, "Do     " + (first.mayBeForged() ? LogWords.MAY_BE_FORGED
-                : known.map(KnownMessage::advice).orElse(LogWords.READ_THE_ENTRY)));
         });
+        advice(first).ifPresent(advice -> page.line(2, 9, "Do     " + advice));
         List<LogTrouble> others = logs.trouble().subList(1, logs.trouble().size());
         if (!others.isEmpty()) {
             page.heading("Also");
-            others.stream().limit(MOST_TROUBLE).forEach(other -> page.line(2, 4, sentence(other)
+            others.stream().limit(MOST_TROUBLE).forEach(other -> page.line(2, 4, Stories.of(other).sentences()
                 + (other.mayBeForged() && other.kind().severity() != Severity.NOTE ? " A client could have forged this." : "")));
         }
         if (others.size() > MOST_TROUBLE) {
             page.line(2, 4, "And " + (others.size() - MOST_TROUBLE) + " more below.");
         }
+    }
+
+    private static Optional<String> advice(LogTrouble trouble) {
+        if (trouble.missing().isPresent()) {
+            return Optional.of("Check whether Kafka is running on " + LogWords.node(trouble.node()) + ", and whether the other "
+                + "nodes can connect to it. Before you start it, run `kraft-audit audit` on copies of the log directories.");
+        }
+        if (trouble.mayBeForged()) {
+            return Optional.of(LogWords.MAY_BE_FORGED);
+        }
+        if (trouble.kind() == LogTrouble.Kind.FAILED_EARLIER && trouble.isRestarted()) {
+            return trouble.cause().flatMap(LogEvent::known).map(known -> "If it happens again: " + known.advice());
+        }
+        return trouble.cause().map(cause -> cause.known().filter(entry -> !entry.means().isEmpty()).map(KnownMessage::advice)
+            .orElse(LogWords.READ_THE_ENTRY));
     }
 
     /** A recent shutdown does not count as trouble, but the screen still has to say that a node is missing. */
@@ -107,10 +121,6 @@ public final class LogsText {
             .filter(process -> !Missing.serves(process)).map(process -> "The log of " + LogWords.node(log) + " ends "
                 + (process.ending().isPresent() ? "with a shutdown" : "during a start") + ", at "
                 + LogWords.time(process.last()) + ".").stream()).toList();
-    }
-
-    private static String sentence(LogTrouble trouble) {
-        return English.sentences(List.of(LogWords.trouble(trouble))) + ".";
     }
 
     private static void node(Page page, ChosenLogs.Node node, boolean details, boolean filtered, boolean withCluster) {

@@ -132,7 +132,7 @@ public final class AnswersText {
         }
         for (int i = 0; i < incidents.size(); i++) {
             Incident incident = incidents.get(i);
-            page.line(2, 5, (i + 1) + "  " + TimeWords.second(incident.from().timestamp()) + "  "
+            page.line(2, 5, (i + 1) + "  " + TimeWords.second(incident.began()) + "  "
                 + IncidentWords.duration(incident) + "  " + IncidentWords.summary(incident));
             IncidentWords.before(incident, i == 0 ? 1 : 0).forEach(change -> page.line(5, 7, change));
         }

@@ -32,7 +32,7 @@ final class IncidentsHtml {
             page.element("p", English.count(incidents.size(), "incident") + ", worst first"
                 + (incidents.size() > LISTED ? "; incidents.csv has those after the first " + LISTED + "." : "."));
             List<List<String>> rows = new ArrayList<>(List.of(List.of("began", "for", "what happened")));
-            incidents.stream().limit(LISTED).forEach(incident -> rows.add(List.of(TimeWords.second(incident.from().timestamp()),
+            incidents.stream().limit(LISTED).forEach(incident -> rows.add(List.of(TimeWords.second(incident.began()),
                 IncidentWords.duration(incident), IncidentWords.summary(incident))));
             page.table(rows, List.of());
         }

@@ -14,6 +14,8 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.Stories;
+import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
@@ -29,6 +31,7 @@ import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Origin;
@@ -100,9 +103,13 @@ final class EndRules {
             }
             verdict.examined();
             // Other rules report a node that the metadata log shows to be away, and a quorum without a leader.
-            boolean reported = node.absences().stream().anyMatch(Absence::lasts) || Nodes.of(analysis).quorum().hasNoLeader();
-            Optional<Absence> last = node.last().filter(absence -> !node.disk().isShown() && (absence.isUnheard()
-                || absence.cause() == CauseKind.KILLED && (absence.calls().isPresent() || isOutlived(analysis, absence))));
+            QuorumAtEnd quorum = Nodes.of(analysis).quorum();
+            boolean reported = node.absences().stream().anyMatch(Absence::lasts) || quorum.hasNoLeader();
+            Optional<Absence> last = node.failure().or(() -> node.last().filter(any -> !node.disk().isShown())
+                .filter(absence -> absence.cause() == CauseKind.KILLED && isOutlived(analysis, absence)));
+            if (quorum.isDeserted() && quorum.silent().contains(id) && last.isPresent()) {
+                continue;
+            }
             if (!reported && last.isPresent()) {
                 reportAway(Nodes.of(analysis), node, last.get(), verdict);
             } else if (!node.liveness().mayBeDown()) {
@@ -133,7 +140,7 @@ final class EndRules {
         long time = node.last().orElseThrow().from();
         String found = nodes.name(ids) + " was shut down at " + TimeWords.second(time) + node.starting()
             .map(process -> ", and its start at " + LogWords.time(process.first()) + " has not finished")
-            .orElse(", and is still down while others run");
+            .orElse(", and is still down although others are running");
         Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
@@ -155,7 +162,7 @@ final class EndRules {
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.DOWN, List.of(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
                 .blaming(node.blame())
-                .at(absence.from()).because(AbsenceWords.evidence(absence).stream().toList()).needs(next)));
+                .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name).stream().toList()).needs(next)));
     }
 
     private static Action askWhetherRunning(NodeHistory node) {
@@ -174,11 +181,11 @@ final class EndRules {
         }
         List<Integer> ids = List.of(node.id());
         Nodes nodes = Nodes.of(analysis);
-        List<String> story = LogWords.unanswered(silence, nodes.name(ids), nodes::name);
-        String found = String.join(": ", story);
-        Assessment assessment = Assessment.of(Urgency.DOWN, silence, IncidentWords.sentence(story.get(0))).about(ids)
+        Tale story = Stories.unanswered(silence, nodes.name(ids), nodes::name);
+        String found = story.headline() + ": " + story.details().get(0);
+        Assessment assessment = Assessment.of(Urgency.DOWN, silence, story.summary()).about(ids)
             .joining(List.copyOf(early)).blaming(node.blame()).at(silence.since().millis())
-            .because(IncidentWords.sentence(story.get(1))).because(AbsenceWords.disk(node, nodes::name).stream().toList())
+            .because(story.rest().orElseThrow()).because(AbsenceWords.disk(node, nodes::name).stream().toList())
             .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
             .needs(askWhetherRunning(node));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));

@@ -137,7 +137,9 @@ final class HealthRules {
         if (first.type() == Episode.Type.UNCLEAN_ELECTION) {
             return IncidentWords.unclean(incident) + "; " + IncidentWords.trigger(incident);
         }
-        return IncidentWords.trigger(incident) + (lasts ? "; it lasts when the log ends" : "");
+        boolean partOfOther = first.type() == Episode.Type.VOTER_DOWN && incident.type() != Incident.Type.VOTERS_BEHIND;
+        return (partOfOther ? IncidentWords.voters(incident) : IncidentWords.trigger(incident))
+            + (lasts ? "; it lasts when the log ends" : "");
     }
 
     /** @param needsStart whether the rule needs the state of partitions before their first record */

@@ -65,13 +65,16 @@ final class IncidentAssessments {
             .distinct().map(Entity::name).toList();
         List<String> story = story();
         List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
-        Assessment whole = Assessment.of(urgency(), incident, story.get(0)).at(incident.from().timestamp()).about(nodes)
+        Assessment whole = Assessment.of(urgency(), incident, story.get(0)).at(incident.began()).about(nodes)
             .affecting(partitions).because(rest).because(why()).needs(actions());
         List<Object> same = ofOwnBrokers();
+        if (incident.type() == Incident.Type.ELECTION_STORM && !incident.lasts()) {
+            return Histories.of(analysis).losesLeaderForKnownCause(incident) ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
+        }
         return same.isEmpty() ? whole : whole.joining(same).as(Assessment.Role.DETAIL);
     }
 
-    /** A node that is both broker and voter is missed twice. */
+    /** A combined node whose copy is old is missed twice, at different times. */
     private List<Object> ofOwnBrokers() {
         List<Integer> voters = incident.nodes(Episode.Type.VOTER_DOWN);
         return analysis.unplanned().stream().filter(other -> other != incident && !voters.isEmpty())
@@ -96,7 +99,7 @@ final class IncidentAssessments {
         long until = replaced.stream().mapToLong(absence -> absence.notice().back().orElseThrow()).max().orElseThrow();
         String how = replaced.stream().allMatch(absence -> absence.cause() == CauseKind.KILLED) ? "was killed or lost power"
             : "restarted without a controlled shutdown";
-        String headline = "The whole cluster was down for up to " + TimeWords.lasted(until - from) + " from "
+        String headline = "The whole cluster was down for up to " + TimeWords.lasted(until - from) + ", starting at "
             + TimeWords.second(from) + ": every node " + how + ".";
         return incident.offline().isEmpty() ? List.of(headline)
             : List.of(headline, IncidentWords.sentence(IncidentWords.outage(incident)));
@@ -149,29 +152,28 @@ final class IncidentAssessments {
             reach.add("Offline partitions by topic: " + Names.byTopic(incident.offline(), 3) + ".");
         }
         if (!incident.belowMinIsr().isEmpty()) {
-            reach.add((reach.isEmpty() ? "Partitions below min ISR by topic: " : "Below min ISR: ")
-                + Names.byTopic(incident.belowMinIsr(), 3) + ".");
+            reach.add("Partitions below min ISR by topic: " + Names.byTopic(incident.belowMinIsr(), 3) + ".");
         }
         if (!reach.isEmpty()) {
             why.add(String.join(" ", reach));
         }
         incident.absences().stream().sorted(Comparator.comparing(absence -> !absence.lasts()))
-            .flatMap(absence -> AbsenceWords.evidence(absence).stream()).findFirst().ifPresent(why::add);
+            .flatMap(absence -> AbsenceWords.evidence(absence, this::name).stream()).findFirst().ifPresent(why::add);
         incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
             .flatMap(node -> AbsenceWords.disk(node, this::name).stream()).distinct().forEach(why::add);
-        boolean timedByLeader = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
-            || incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
-        if (!timedByLeader && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began some seconds before these times: Kafka fences a broker only after "
-                + "broker.session.timeout.ms (9 s by default).");
+        boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
+            || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
+        if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
+            why.add("The trouble began a few seconds earlier than shown, because Kafka waits for "
+                + "broker.session.timeout.ms (9 s by default) before it fences a broker.");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
-            why.add("It ended at " + TimeWords.second(incident.until().timestamp()) + ": "
+            why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ": "
                 + IncidentWords.end(incident, this::name) + ".");
         }
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
             Change change = incident.before().get(0);
-            why.add("A setting changed " + TimeWords.lasted(Math.max(0, incident.from().timestamp() - change.at().timestamp()))
+            why.add("A setting changed " + TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
                 + " before the trouble began (" + ChangeSentences.of(change) + "). This may be unrelated.");
         }
         return why;
@@ -194,19 +196,20 @@ final class IncidentAssessments {
         if (!failed.isEmpty()) {
             findCauses(actions, failed);
         }
-        List<Integer> needed = Stream.concat(nodes(down).stream(), awaited()).toList();
+        List<Integer> voters = nodes(incident.of(Episode.Type.VOTER_DOWN));
+        List<Integer> needed = Stream.of(nodes(down).stream(), awaited(), voters.stream()).flatMap(ids -> ids).distinct()
+            .toList();
         add(actions, Type.START, needed, lasting(Episode.Type.OFFLINE).isEmpty() ? ""
             : "Kafka then elects leaders for the offline partitions by itself, so do not force an unclean election.");
-        add(actions, Type.START, nodes(incident.of(Episode.Type.VOTER_DOWN)), "");
         List<Integer> withoutDirectory = incident.episodes().stream()
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
             .map(episode -> episode.trigger().node()).toList();
         add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory available again, with its data and "
-            + "under a path in log.dirs. The broker uses it from its next start on.");
+            + "under a path in log.dirs. Kafka uses it again after a restart.");
         List<Integer> behind = Stream.concat(nodes(lasting(Episode.Type.OUT_OF_SYNC)).stream(),
             lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK)
                 .map(episode -> episode.trigger().node())).filter(node -> !needed.contains(node)).toList();
-        add(actions, Type.FOLLOW_UP, behind, "Look for errors of ReplicaFetcher in server.log. Check that the broker can reach "
+        add(actions, Type.FOLLOW_UP, behind, "Look for errors of ReplicaFetcher in server.log. Check that Kafka can reach "
             + "the addresses that the leaders advertise, and that no replication throttle holds it back.");
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
             && episode.state().isrCount() == episode.state().replicaCount())) {
@@ -225,7 +228,7 @@ final class IncidentAssessments {
     private void findCauses(List<Action> actions, List<Integer> failed) {
         Set<Integer> stated = new HashSet<>(explained.get());
         for (Absence absence : incident.absences()) {
-            if (absence.lasts() && absence.isUnheard()) {
+            if (absence.lasts() && (absence.isUnheard() || absence.cause() == CauseKind.KILLED)) {
                 add(actions, Type.CHECK, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
                 stated.add(absence.node());
             }
@@ -234,8 +237,9 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Look for a kill, a reboot or a network failure in the logs of the machine or container. These text logs show no "
-                + "fatal error, though there may be newer logs.");
+            "Check whether Kafka is still running, because it may be frozen or cut off. If it is not running, look for a kill or "
+                + "a reboot in the logs of the machine or container. The copied text logs show no fatal error, but there "
+                + "may be newer ones.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
+import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
@@ -12,11 +13,13 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -24,6 +27,7 @@ import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -83,11 +87,11 @@ final class LeaderAtEnd {
     }
 
     private static boolean isCampaign(QuorumAtEnd quorum) {
-        return quorum.electionsFail() || quorum.down().isEmpty();
+        return quorum.electionsFail() || quorum.down().isEmpty() && quorum.hasLongCampaign();
     }
 
     private static String reason(Nodes nodes) {
-        List<Integer> down = nodes.quorum().down();
+        List<Integer> down = nodes.quorum().down().isEmpty() ? nodes.quorum().silent() : nodes.quorum().down();
         return isCampaign(nodes.quorum()) ? campaign(nodes) : nodes.name(down) + Names.verb(down.size(), "is", "are") + " down";
     }
 
@@ -106,10 +110,21 @@ final class LeaderAtEnd {
         String ids = unsure.stream().map(String::valueOf).collect(Collectors.joining(","));
         Action next = unsure.isEmpty() ? Action.start(quorum.down()) : Action.of(Action.Type.CHECK, unsure, "See whether Kafka "
             + "is running. If it is not, repeat the audit with --stopped=" + ids + " to learn whether a start is safe.");
-        return Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The quorum has no leader: " + nodes.name(quorum.silent())
-            + " fell silent at " + TimeWords.second(analysis.last().timestamp()) + ".").about(quorum.silent())
-            .at(analysis.last().timestamp())
-            .because("After that, " + campaign(nodes) + ". " + IncidentWords.sentence(epochs(quorum))).needs(next);
+        List<Absence> failures = failures(analysis, quorum.silent());
+        long time = failures.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
+        String what = failures.size() == quorum.silent().size() ? English.and(AbsenceWords.clauses(failures, nodes::name))
+            : nodes.name(quorum.silent()) + " fell silent";
+        Assessment deserted = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The quorum has no leader: " + what + " at "
+            + TimeWords.second(time) + ".").about(quorum.silent()).at(time).needs(next);
+        if (quorum.hasLongCampaign()) {
+            deserted = deserted.because("After that, " + campaign(nodes) + ". " + IncidentWords.sentence(epochs(quorum)));
+        }
+        return deserted.because(failures.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
+            .toList());
+    }
+
+    private static List<Absence> failures(Analysis analysis, List<Integer> ids) {
+        return ids.stream().flatMap(id -> Histories.of(analysis).node(id).failure().stream()).toList();
     }
 
     /** The times without a leader between the short terms are part of this trouble, and are not over. */
@@ -190,7 +205,8 @@ final class LeaderAtEnd {
         if (unfenced.isEmpty()) {
             return noLeader;
         }
-        return noLeader.because(IncidentWords.sentence(nodes.name(unfenced) + Names.verb(unfenced.size(), "is", "are")
+        List<Integer> all = Stream.concat(quorum.down().stream(), unfenced.stream()).toList();
+        return noLeader.about(all).because(IncidentWords.sentence(nodes.name(unfenced) + Names.verb(unfenced.size(), "is", "are")
             + " down too")).needs(Action.start(unfenced));
     }
 

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
-import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
@@ -23,6 +22,8 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogTrouble.Kind;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.Stories;
+import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Ending;
@@ -99,7 +100,7 @@ final class LoggedTrouble {
         if (part.confirmed()) {
             broken(verdict, Severity.VIOLATION, part.trouble(), List.of(assessment.needs(truncations.actions(part))));
         } else {
-            broken(verdict, Severity.NOTE, part.trouble(), List.of(unconfirmed(assessment).because(UNCONFIRMED)));
+            broken(verdict, Severity.NOTE, part.trouble(), List.of(unconfirmed(part.trouble(), assessment).because(UNCONFIRMED)));
         }
     }
 
@@ -114,7 +115,7 @@ final class LoggedTrouble {
         List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)
             && !Histories.of(input.analysis()).failedWhileAway(trouble.endings())) {
-            broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(stated(trouble, Urgency.UNCERTAIN,
+            broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(trouble, stated(trouble, Urgency.UNCERTAIN,
                 sort(trouble, Urgency.UNCERTAIN))).because(LogWords.MAY_BE_FORGED)).stream().toList());
             return;
         }
@@ -124,7 +125,7 @@ final class LoggedTrouble {
 
     private static void broken(Verdict verdict, Severity severity, LogTrouble trouble, List<Assessment> assessments) {
         Where when = new Where("", OptionalLong.empty(), OptionalInt.empty(), began(trouble).utc(), Optional.empty(), false);
-        verdict.broken(severity, when, "", "", LogWords.trouble(trouble) + " (" + cause(trouble).line() + ")", assessments);
+        verdict.broken(severity, when, "", "", Stories.of(trouble).clause() + " (" + cause(trouble).line() + ")", assessments);
     }
 
     /** Empty if it is only a note. */
@@ -133,7 +134,7 @@ final class LoggedTrouble {
             case DOWN -> Optional.of(outdated ? Urgency.OVER : isRunning(trouble) ? Urgency.AT_RISK : Urgency.DOWN);
             case BLOCKED -> Optional.of(outdated ? Urgency.UNCERTAIN : Urgency.DOWN);
             case ONGOING -> Optional.of(Urgency.AT_RISK).filter(any -> !outdated && !sameEvent.isSymptom(trouble));
-            case FAILED_EARLIER -> Optional.of(outdated || LogWords.isRestarted(trouble) ? Urgency.OVER : Urgency.UNCERTAIN);
+            case FAILED_EARLIER -> Optional.of(outdated || trouble.isRestarted() ? Urgency.OVER : Urgency.UNCERTAIN);
             case SURVIVED -> ofSurvived(trouble, outdated);
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
@@ -253,25 +254,30 @@ final class LoggedTrouble {
     private Assessment stated(LogTrouble trouble, Urgency urgency, Object rootCause) {
         LogEvent cause = cause(trouble);
         List<Integer> ids = trouble.node().nodeId().stream().boxed().toList();
-        List<String> story = LogWords.story(trouble, ids.isEmpty() ? LogWords.node(trouble.node()) : nodes.name(ids));
-        String summary = English.sentences(story.subList(0, 1)) + ".";
-        String details = story.size() == 1 ? "" : English.sentences(story.subList(1, story.size())) + ". ";
-        String trace = LogWords.exceptionBeyond(String.join(" ", story), cause).map(words -> " (" + words + ")").orElse("");
+        Tale story = story(trouble);
+        String details = story.rest().map(rest -> rest + " ").orElse("");
+        String trace = LogWords.exceptionBeyond(story.sentences(), cause).map(words -> " The exception is " + words + ".")
+            .orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream()
             .toList());
         // Details continue the headline, so they come before what the error means.
-        why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + trace + "."
+        why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + "." + trace
             + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
-        Assessment assessment = Assessment.of(urgency, rootCause, summary).about(ids).at(began(trouble).utc().orElse(-1))
+        Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(began(trouble).utc().orElse(-1))
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why);
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
     }
 
-    private static Assessment unconfirmed(Assessment assessment) {
-        return assessment.saying("Only a text log says this: " + assessment.summary());
+    private Assessment unconfirmed(LogTrouble trouble, Assessment assessment) {
+        return assessment.saying("According to a text log alone, " + story(trouble).headline() + ".");
+    }
+
+    private Tale story(LogTrouble trouble) {
+        List<Integer> ids = trouble.node().nodeId().stream().boxed().toList();
+        return Stories.of(trouble, ids.isEmpty() ? LogWords.node(trouble.node()) : nodes.name(ids));
     }
 
     private static Sort sort(LogTrouble trouble, Urgency urgency) {

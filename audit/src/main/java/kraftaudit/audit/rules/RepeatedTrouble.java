@@ -72,7 +72,7 @@ final class RepeatedTrouble {
         };
         CauseKind cause = absences.get(0).cause();
         Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(), absences)
-            .because(AbsenceWords.evidence(absences.get(0)).stream().toList());
+            .because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
         if (cause == CauseKind.CUT_OFF && absences.size() == 1) {
             assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
         }
@@ -111,7 +111,7 @@ final class RepeatedTrouble {
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
         return nodes.name(List.of(absence.node())) + " " + verb(pattern) + length + " at " + TimeWords.second(absence.from())
-            + ", while it was the active controller.";
+            + " while it led the quorum.";
     }
 
     private static String verb(Pattern pattern) {
@@ -120,7 +120,7 @@ final class RepeatedTrouble {
             case KILLED -> was + " killed";
             case FROZEN -> "froze";
             case CUT_OFF -> was + " cut off";
-            case SLOW_NETWORK -> "reached the controllers too slowly";
+            case SLOW_NETWORK -> "had slow connections to the controllers";
             case OUT_OF_MEMORY -> "ran out of memory";
             default -> "froze or " + was + " cut off";
         };

@@ -29,6 +29,7 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
+import kraftaudit.replay.nodes.Reachability;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {
@@ -44,12 +45,18 @@ final class SameEvent {
 
     private final Analysis analysis;
     private final Nodes nodes;
+    private final boolean isAnyNodeDown;
+    private final boolean isFormerLeaderOutOfReach;
     /** The incidents of which each line states a cause. */
     private final Map<LogLine, List<Incident>> incidents = new HashMap<>();
 
     SameEvent(ClusterInput input, Nodes nodes) {
         analysis = input.analysis();
         this.nodes = nodes;
+        Histories histories = Histories.of(analysis);
+        isAnyNodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty()
+            || nodes.all().stream().map(histories::node).anyMatch(NodeHistory::isAway);
+        isFormerLeaderOutOfReach = histories.lostLeads().stream().map(histories::reach).anyMatch(Reachability.BROKEN::equals);
         for (Incident incident : analysis.unplanned()) {
             StatedCause.of(incident)
                 .forEach(cause -> incidents.computeIfAbsent(cause.line(), line -> new ArrayList<>()).add(incident));
@@ -98,10 +105,10 @@ final class SameEvent {
             // The metadata log has the same event, and what became of the broker.
             return true;
         }
-        boolean nodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty()
-            || nodes.all().stream().map(Histories.of(analysis)::node).anyMatch(NodeHistory::isAway);
-        boolean missesLeader = LogTrouble.isAboutPeers(event) && Histories.of(analysis).isFormerLeaderOutOfReach();
-        return nodeDown || missesLeader || rootCauses(trouble, Urgency.AT_RISK).isEmpty()
+        if (isAnyNodeDown || isFormerLeaderOutOfReach && LogTrouble.isAboutPeers(event)) {
+            return true;
+        }
+        return rootCauses(trouble, Urgency.AT_RISK).isEmpty()
             && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
     }
 

@@ -43,36 +43,46 @@ public final class AbsenceWords {
         return alike.entrySet().stream().map(same -> clause(same.getValue(), same.getKey(), naming)).toList();
     }
 
-    /** A sentence on how we know the cause, unless a line of the text log states it. */
-    public static Optional<String> evidence(Absence absence) {
+    /**
+     * Sentences on how we know the cause, unless a line of the text log states it.
+     *
+     * @param names says what to call some nodes
+     */
+    public static Optional<String> evidence(Absence absence, Function<List<Integer>, String> names) {
+        String node = names.apply(List.of(absence.node()));
+        String log = "The text log of " + node;
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
         Optional<LogLine> reported = absence.reported().map(LogEvent::line);
         if (absence.culprit() != absence.node()) {
-            return calls.map(line -> "Node " + absence.culprit() + " won an election while the calls to it timed out, so "
-                + "its own calls got through (" + line + ").");
+            return calls.map(line -> IncidentWords.sentence(names.apply(List.of(absence.culprit())) + " won an election while "
+                + "the calls to it timed out, so its own calls got through (" + line + ")"));
         }
         return switch (absence.cause()) {
-            case DISK_REPLACED -> Optional.of("It registered with none of its former directory ids. A log directory "
-                + "that was formatted again looks the same.");
-            case DISK_RESTORED -> reported.map(line -> "It had shut down completely, but its next start found no sign of that ("
-                + line + "). A copy of the log directory without its hidden files looks the same.");
-            case POWER_LOSS -> absence.reported().map(event -> "Its text log shows no shutdown, and its next start found "
-                + (event.is("CORRUPT_SEGMENT") ? "several damaged segments" : "less of a partition than it had written") + " ("
+            case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. Formatting "
+                + "the old disk again would have the same effect.");
+            case DISK_RESTORED -> reported.map(line -> log + " shows a complete shutdown, but the next start found no sign of "
+                + "it (" + line + "). A copy of the log directory without its hidden files would have the same effect.");
+            case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
+                + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition was shorter than before") + " ("
                 + event.line() + ").");
-            case KILLED -> Optional.of(absence.ending().map(ending -> "Its text log shows no shutdown and no error after "
-                + ending.line())
-                .orElse("Its text log ends without a shutdown or an error, and " + calls
-                    .map(line -> "other nodes cannot connect since (" + line + ")").orElse("the process is gone"))
-                + ". A power loss looks the same as a kill.");
+            case KILLED -> Optional.of(log + ofKill(absence) + " A power loss would leave the same traces.");
             case FROZEN -> Optional.of(absence.lasts()
-                ? "The process still exists, but has neither logged nor fetched anything since."
-                : "It logged no failed heartbeat until it was back.").filter(any -> absence.reported().isEmpty());
-            case CUT_OFF -> calls.map(line -> "It kept running, but its requests failed (" + line
-                + "). The other nodes could still reach each other.");
+                ? "The process of " + node + " still exists, but it has neither logged nor fetched anything since then."
+                : log + " shows no failed heartbeat until it was back.").filter(any -> reported.isEmpty());
+            case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but its requests failed (" + line
+                + ")") + " The others could still reach each other.");
             case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their calls timed out ("
                 + line + ").");
             default -> Optional.empty();
         };
+    }
+
+    private static String ofKill(Absence absence) {
+        if (absence.ending().isPresent()) {
+            return " shows no shutdown and no error before the next start (" + absence.ending().get().line() + ").";
+        }
+        return " ends without a shutdown or an error, and " + absence.calls()
+            .map(calls -> "connections to it have failed since then (" + calls.line() + ").").orElse("the process is gone.");
     }
 
     /** A sentence on what happened to the disk of a node, if its files are not those that it left. */
@@ -96,7 +106,7 @@ public final class AbsenceWords {
         return switch (cause) {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
             case FROZEN -> "Check the host, the garbage collector and the disk for long pauses.";
-            case CUT_OFF -> "Check the network between this node and the others, in both directions.";
+            case CUT_OFF -> "Check the network to and from the other nodes.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
             case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
             default -> "Look at the host, the garbage collector, the disk and the network.";
@@ -138,7 +148,7 @@ public final class AbsenceWords {
         return switch (absence.cause()) {
             case FROZEN -> Optional.of("froze" + length + led);
             case CUT_OFF -> Optional.of(led.isEmpty() ? "was cut off from the controllers" : "was cut off" + led);
-            case SLOW_NETWORK -> Optional.of("reached the controllers too slowly");
+            case SLOW_NETWORK -> Optional.of("had slow connections to the controllers");
             case OUT_OF_MEMORY -> Optional.of("ran out of memory and stalled" + led);
             default -> Optional.of("froze or was cut off" + led).filter(any -> !led.isEmpty());
         };

@@ -11,6 +11,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /** What set an incident off, as clauses without a full stop. */
@@ -48,7 +49,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             case NO_QUORUM_LEADER -> Stream.concat(told(Stream.empty()).stream(), restarts().stream()).toList();
             case ELECTION_STORM -> List.of("the quorum had " + incident.episodes().get(0).amount() + " elections in "
                 + TimeWords.lasted(incident.milliseconds()));
-            case VOTERS_BEHIND -> Stream.concat(told(Stream.empty()).stream(), voters().stream()).toList();
+            case VOTERS_BEHIND -> whyVotersAreBehind();
             case REPLICAS_OUT_OF_SYNC -> List.of(outOfSync());
             case STUCK_REASSIGNMENT -> List.of(stuck());
             case UNEXPLAINED_RESTART -> List.of(unexplained());
@@ -85,11 +86,14 @@ record IncidentCauses(Incident incident, Naming naming) {
     private String lostChanges() {
         Episode first = incident.episodes().get(0);
         List<String> named = incident.lost().stream().limit(NAMED).map(ChangeSentences::of).toList();
-        long more = first.amount() - named.size();
-        String which = named.isEmpty() ? "" : " (" + String.join("; ", named) + (more > 0 ? "; and " + more + " more)" : ")");
+        List<String> listed = new ArrayList<>(named);
+        if (first.amount() > named.size()) {
+            listed.add("and " + (first.amount() - named.size()) + " more");
+        }
+        String which = named.isEmpty() ? "" : " (" + String.join("; ", listed) + ")";
         return (first.node() < 0 ? "a leader" : naming.of("controller", List.of(first.node()))) + " wrote "
             + Names.count(first.amount(), "change") + " that" + Names.verb(first.amount(), "was", "were")
-            + " lost before being committed" + which;
+            + " never committed" + which;
     }
 
     private Optional<String> restarts() {
@@ -114,7 +118,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             return what;
         }
         boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
-        return what + (brokeOff ? " without handing over the lead, as after a kill"
+        return what + (brokeOff ? " without first resigning as leader, which suggests a kill"
             : ", and the log does not show whether that was planned");
     }
 
@@ -130,19 +134,20 @@ record IncidentCauses(Incident incident, Naming naming) {
     }
 
     private static boolean isOfQuorum(Episode episode) {
-        return episode.type() == Episode.Type.NO_QUORUM_LEADER || episode.type() == Episode.Type.CONTROLLER_RESTART;
+        return episode.type() == Episode.Type.NO_QUORUM_LEADER || episode.type() == Episode.Type.CONTROLLER_RESTART
+            || episode.type() == Episode.Type.VOTER_DOWN;
     }
 
     private List<String> ofBrokers(Stream<Cause> triggers) {
         List<String> clauses = new ArrayList<>(told(triggers));
         if (!clauses.isEmpty()) {
-            clauses.set(clauses.size() - 1, clauses.get(clauses.size() - 1) + circumstances());
+            clauses.set(clauses.size() - 1, clauses.get(clauses.size() - 1) + circumstances(clauses.size()));
         }
         return clauses;
     }
 
     /** What follows the last cause. */
-    private String circumstances() {
+    private String circumstances(int causes) {
         List<Episode> failures = failures();
         Episode first = incident.episodes().get(0);
         StringBuilder words = new StringBuilder();
@@ -150,7 +155,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             words.append(" and never began to serve");
         }
         if (failures.size() > failures.stream().map(Episode::node).distinct().count()) {
-            words.append(" (").append(failures.size()).append(" times)");
+            words.append(" (").append(failures.size()).append(causes == 1 ? " times)" : " failures in all)");
         }
         List<Integer> before = incident.alreadyDown();
         if (!before.isEmpty()) {
@@ -160,7 +165,19 @@ record IncidentCauses(Incident incident, Naming naming) {
         return words.toString();
     }
 
-    private List<String> voters() {
+    /** A shutdown says all there is to say about why a voter's log ends. */
+    private List<String> whyVotersAreBehind() {
+        List<Integer> stopped = incident.absences().stream().filter(absence -> absence.cause() == CauseKind.STOPPED)
+            .map(Absence::node).sorted().toList();
+        if (!stopped.isEmpty() && stopped.size() == incident.episodes().size()) {
+            return List.of(naming.of("controller", stopped)
+                + Names.verb(stopped.size(), "was shut down, and is", "were shut down, and are") + " not back in the quorum");
+        }
+        return Stream.concat(told(Stream.empty()).stream(), voters().stream()).toList();
+    }
+
+    /** How far the logs of some voters are behind. */
+    List<String> voters() {
         List<Integer> down = incident.nodes(Episode.Type.VOTER_DOWN);
         List<Integer> early = incident.nodes(Episode.Type.VOTER_ENDS_EARLY);
         List<String> clauses = new ArrayList<>();

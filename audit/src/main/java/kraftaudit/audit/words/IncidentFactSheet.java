@@ -17,12 +17,7 @@ public final class IncidentFactSheet {
     public static List<List<String>> of(Incident incident, Replicas replicas, int most) {
         List<List<String>> facts = new ArrayList<>();
         Origin from = incident.from();
-        facts.add(List.of("Began", (from.checkpoint() ? "before " : "") + TimeWords.second(from.timestamp()) + ", offset "
-            + (from.offset() + (from.checkpoint() ? 1 : 0)) + ", " + switch (incident.status()) {
-                case PROVEN -> "proven committed";
-                case UNPROVEN -> "not all of it proven committed";
-                case LOST -> "LOST";
-            }));
+        facts.add(List.of("Began", began(incident)));
         outage(facts, "Offline", incident, incident.offline(), most);
         outage(facts, "Below min ISR", incident, incident.belowMinIsr(), most);
         reach(facts, "Unclean leader", incident.unclean(), most);
@@ -36,8 +31,8 @@ public final class IncidentFactSheet {
             facts.add(List.of("Last leader", "returned for " + Names.count(returned.partitions(), "partition")
                 + ". Kafka marks that as unclean; only what the crash kept from reaching the disk can be lost"));
         }
-        facts.add(incident.lasts() ? List.of("Not over", "it has lasted " + TimeWords.lasted(incident.milliseconds())
-            + " when the log ends")
+        facts.add(incident.lasts() ? List.of("Not over", "it had lasted " + TimeWords.lasted(incident.lasted())
+            + " by the end of the log")
             : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + ", after "
             + IncidentWords.duration(incident) + ": " + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
@@ -48,6 +43,20 @@ public final class IncidentFactSheet {
             facts.add(List.of(i == 0 ? "Changed" : "", before.get(i)));
         }
         return facts;
+    }
+
+    private static String began(Incident incident) {
+        Origin from = incident.from();
+        String record = "offset " + (from.offset() + (from.checkpoint() ? 1 : 0)) + ", " + switch (incident.status()) {
+            case PROVEN -> "proven committed";
+            case UNPROVEN -> "not all of it proven committed";
+            case LOST -> "LOST";
+        };
+        String time = TimeWords.second(incident.began());
+        if (time.equals(TimeWords.second(from.timestamp()))) {
+            return (from.checkpoint() ? "before " : "") + time + ", " + record;
+        }
+        return time + " (first recorded at " + TimeWords.second(from.timestamp(), incident.began()) + ", " + record + ")";
     }
 
     private static void outage(List<List<String>> facts, String name, Incident incident, Reach reach, int most) {

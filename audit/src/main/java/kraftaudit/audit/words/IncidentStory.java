@@ -103,9 +103,9 @@ final class IncidentStory {
     private void withoutOutage() {
         sayWhoIsDown();
         List<Absence> explained = causes.explained();
-        long from = explained.stream().mapToLong(Absence::from).reduce(incident.from().timestamp(), Math::min);
-        // The records begin after the node went away, so the time that they span would be too short.
-        boolean missedLate = from == incident.from().timestamp()
+        long from = incident.began();
+        // A broker is missed only some seconds after it went away. The last record of its controller comes just before that.
+        boolean missedLate = from == incident.from().timestamp() && incident.of(Episode.Type.VOTER_DOWN).isEmpty()
             && explained.stream().anyMatch(absence -> absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN);
         String at = (missedLate || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
         if (isState()) {
@@ -120,7 +120,7 @@ final class IncidentStory {
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()
             && !IncidentWords.isCut(incident)) {
-            say("it was over after " + TimeWords.lasted(incident.milliseconds()));
+            say("it was over after " + TimeWords.lasted(incident.lasted()));
         }
     }
 

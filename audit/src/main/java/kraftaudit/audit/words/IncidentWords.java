@@ -32,6 +32,11 @@ public final class IncidentWords {
         return new IncidentCauses(incident, Naming.BY_ROLE).all();
     }
 
+    /** How far the logs of its voters are behind the others. */
+    public static String voters(Incident incident) {
+        return IncidentCauses.joined(new IncidentCauses(incident, Naming.BY_ROLE).voters());
+    }
+
     /** Such as {@code 306 partitions offline (orders and 7 more topics)}. */
     static String partitions(Reach reach, String how) {
         return Names.count(reach.partitions(), "partition") + how + " (" + Names.topics(reach) + ")";
@@ -119,7 +124,7 @@ public final class IncidentWords {
         Reach reach = Reach.of(episodes, incident.until());
         return silentSince(incident, reach)
             .map(from -> were(episodes, reach) + how
-                + " for up to " + TimeWords.lasted(longest(incident, reach)) + " from " + TimeWords.second(from));
+                + " for up to " + TimeWords.lasted(longest(incident, reach)) + ", starting at " + TimeWords.second(from));
     }
 
     /** Nobody is fenced while the quorum has no leader, so an outage can have begun with the quorum's last record. */
@@ -144,7 +149,7 @@ public final class IncidentWords {
             + TimeWords.second(from.timestamp()) + ")";
     }
 
-    /** Such as {@code 306 partitions were offline for up to 11 min from ...}. */
+    /** Such as {@code 306 partitions were offline for up to 11 min, starting at ...}. */
     public static String ended(List<Episode> episodes, Origin end, String how) {
         Reach reach = Reach.of(episodes, end);
         boolean open = episodes.stream().anyMatch(one -> one.from().checkpoint() || one.wasEndedBy(Cause.Type.GAP));
@@ -158,10 +163,9 @@ public final class IncidentWords {
             return were + " at " + from;
         }
         if (open || fenced) {
-            return were + (alike ? " for at least " + longest + " from " + from
-                : " from " + from + ", some for at least " + longest);
+            return were + (alike ? "" : ", some") + " for at least " + longest + ", starting at " + from;
         }
-        return were + " for " + (alike ? "" : "up to ") + longest + " from " + from;
+        return were + " for " + (alike ? "" : "up to ") + longest + ", starting at " + from;
     }
 
     /** A single partition is named. */
@@ -194,21 +198,21 @@ public final class IncidentWords {
         long last = ends.stream().mapToLong(Cause::time).max().orElse(Long.MAX_VALUE);
         List<String> clauses = new ArrayList<>(CauseWords.of(ends.stream(), naming));
         if (incident.until().timestamp() - last > 1000) {
-            clauses.add("the rest recovered within " + TimeWords.lasted(incident.until().timestamp() - last));
+            clauses.add("everything else recovered within " + TimeWords.lasted(incident.until().timestamp() - last));
         }
         return IncidentCauses.joined(clauses);
     }
 
     /** How long it lasted, or {@code ONGOING}. */
     public static String duration(Incident incident) {
-        return incident.lasts() ? "ONGOING" : TimeWords.lasted(incident.milliseconds())
+        return incident.lasts() ? "ONGOING" : TimeWords.lasted(incident.lasted())
             + (isCut(incident) || incident.from().checkpoint() ? "+" : "");
     }
 
     /** Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. */
     public static List<String> before(Incident incident, int most) {
         return incident.before().stream().limit(most).map(change ->
-            TimeWords.lasted(Math.max(0, incident.from().timestamp() - change.at().timestamp()))
+            TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
             + " before: " + ChangeSentences.of(change)).toList();
     }
 

@@ -95,7 +95,7 @@ public final class RoutineWords {
         List<Integer> down = last.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted()
             .toList();
         if (last.lasts()) {
-            parts.add((down.isEmpty() ? "under way" : Names.nodes("broker", down) + " down") + " at the end");
+            parts.add((down.isEmpty() ? "under way" : Names.nodes("broker", down) + " still down") + " at the end");
         }
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }

@@ -6,6 +6,7 @@ import static kraftaudit.audit.cli.CausesTest.first;
 import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -68,8 +69,34 @@ class EndStateTest {
     @Test
     void anEarlierRestartIsNoPartOfALaterFailure() throws Exception {
         JsonNode audit = audit(input("frozen-after-rolling-restart"));
-        assertHas(audit.get("diagnoses").toString(), "06:51:40Z");
+        assertHas(audit.get("diagnoses").toString(), "06:51:29Z");
         assertFalse(audit.get("diagnoses").toString().contains("06:50:48"));
+    }
+
+    @Test
+    void theFailureOfACombinedNodeIsOneIncident() throws Exception {
+        assertHas(Ran.run("incidents", input("frozen-after-rolling-restart")).flat(), "1 incident.",
+            "Began 2026-12-28 06:51:29Z");
+    }
+
+    /**
+     * Kafka 4.4.0, without notes of {@code collect}. Node 2 was killed at 06:47:06 and was back at 06:47:25. Node 1 was frozen at
+     * 06:48:00. Both were killed at 06:48:37.
+     */
+    @Test
+    void refusedConnectionsShowThatTheMajorityIsGone() throws Exception {
+        String nodes = input("two-of-three-killed");
+        JsonNode audit = audit(nodes);
+        assertEquals("DOWN KILLED [1,2]", typedDiagnoses(audit).get(0));
+        assertHas(first(audit, "summary"), "The quorum has no leader");
+        assertHas(Ran.run("incidents", nodes).flat(), "Began 2026-12-28 06:47:06Z", "after 19 s", "Began 2026-12-28 06:48:00Z",
+            "06:48:37Z node 1 was killed", "06:48:37Z node 2 was killed");
+    }
+
+    @Test
+    void aMissingNodeStandsBeforeTheErrorsThatItCauses() throws Exception {
+        String logs = Ran.run("logs", input("two-of-three-killed")).flat();
+        assertTrue(logs.startsWith("Node 1 is down or cut off."), logs);
     }
 
     @Test

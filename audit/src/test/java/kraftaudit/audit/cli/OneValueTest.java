@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -108,6 +109,7 @@ class OneValueTest {
             assertSameDisk(diagnosis, incidents);
         }
         assertSameStates(diagnoses, logs);
+        assertSameFailures(diagnoses, Ran.run("incidents", capture).flat());
         if (!logs.isMissingNode()) {
             assertSameDroppedOffsets(audit.get("diagnoses") + " " + incidents + Ran.run("partitions", capture).flat(), logs);
         }
@@ -212,6 +214,16 @@ class OneValueTest {
             .toList();
         return events.isEmpty() || events.get(events.size() - 1).get("ending").isNull()
             || events.stream().anyMatch(event -> event.get("ending").asText().equals("VANISHED"));
+    }
+
+    /** A kill, a freeze or a cut that a diagnosis dates has the same time in {@code incidents}. */
+    private static void assertSameFailures(List<JsonNode> diagnoses, String incidents) {
+        Pattern dated = Pattern.compile("At (\\S+ \\S+), \\w+ \\d+ (?:was killed|froze|was cut off)"
+            + "|(?:(?:was|were) killed|froze(?: for [^,.]+)?|was cut off) at (\\S+ \\S+Z)");
+        for (JsonNode diagnosis : diagnoses) {
+            dated.matcher(diagnosis.get("summary").asText() + " " + diagnosis.get("cause").asText()).results()
+                .forEach(found -> assertHas(incidents, Objects.requireNonNullElse(found.group(1), found.group(2))));
+        }
     }
 
     /** A broker that came back with another disk is part of an incident, and of no planned work. */

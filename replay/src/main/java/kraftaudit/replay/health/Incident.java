@@ -94,6 +94,21 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
         return episodes.get(0).from();
     }
 
+    /**
+     * When it began, in milliseconds since 1970. That is before its first record if a leader of the quorum went away: the next
+     * leader takes some seconds to miss it.
+     */
+    public long began() {
+        return absences.stream().filter(absence -> absence.cause().isShown() || absence.isStall()).mapToLong(Absence::from)
+            .reduce(from().timestamp(), Math::min);
+    }
+
+    /** For how many milliseconds it lasted from when it {@link #began}. */
+    public long lasted() {
+        return began() < 0 ? 0 : Math.max(0, until.timestamp() - began());
+    }
+
+    /** The time that its records span. */
     public long milliseconds() {
         return from().timestamp() < 0 ? 0 : Math.max(0, until.timestamp() - from().timestamp());
     }

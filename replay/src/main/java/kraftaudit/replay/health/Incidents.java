@@ -39,6 +39,7 @@ public final class Incidents {
     private final Origin end;
     private final IncidentFacts facts;
     private final Intent intent;
+    private final Notices notices;
     private final List<Incident> found = new ArrayList<>();
     /** Trouble of brokers and partitions. */
     private final List<EpisodeGroup> troubles = new ArrayList<>();
@@ -46,7 +47,8 @@ public final class Incidents {
     /** Everything else, by what it will be. */
     private final Map<Incident.Type, List<EpisodeGroup>> others = new EnumMap<>(Incident.Type.class);
 
-    private Incidents(Origin end, IncidentFacts facts, Intent intent) {
+    private Incidents(Origin end, IncidentFacts facts, Intent intent, Notices notices) {
+        this.notices = notices;
         this.intent = intent;
         this.end = end;
         this.facts = facts;
@@ -68,9 +70,9 @@ public final class Incidents {
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
         Absences absences = Absences.of(history, logs);
-        Notices notices = new Notices(absences, health.brokers());
+        Notices notices = new Notices(absences, health);
         Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
-            new Intent(history, quorum, absences.terms(), notices));
+            new Intent(history, quorum, absences.terms(), notices), notices);
         incidents.brokersAndPartitions(health);
         quorum.forEach(incidents::ofQuorum);
         return incidents.ranked();
@@ -202,7 +204,7 @@ public final class Incidents {
         }
     }
 
-    /** What a time without a leader or the restart of a controller is part of. So one power loss is one incident. */
+    /** What an episode of the quorum is part of. So one power loss is one incident, and so is one failure of a combined node. */
     private Optional<EpisodeGroup> causeOf(Episode episode) {
         long from = episode.began().time();
         long until = episode.until(end).timestamp();
@@ -212,18 +214,14 @@ public final class Incidents {
                     && down.began().time() - until <= Thresholds.AFTERMATH)
                 .or(() -> first(groups(Incident.Type.RESTART), down -> down.node() == onlyVoter
                     && down.began().time() <= from && down.until(end).timestamp() >= until));
-        } else if (episode.type() != Episode.Type.CONTROLLER_RESTART) {
-            return Optional.empty();
         }
-        // If the node's broker was down when its controller registered, the restart belongs to that absence and to no other.
-        Optional<Episode> meanwhile = facts.downAt(episode.node(), episode.from().offset());
-        Predicate<Episode> ownBroker = down -> down.node() == episode.node() && down.isFailure() && !down.isStall()
-            && meanwhile.orElse(down).equals(down)
-            && down.began().time() - from <= Thresholds.AFTERMATH
-            && from - down.until(end).timestamp() <= Thresholds.AFTERMATH;
+        Predicate<Episode> ownBroker = down -> notices.isBrokerOf(down, episode);
+        if (episode.type() != Episode.Type.CONTROLLER_RESTART) {
+            return first(troubles, ownBroker);
+        }
         Predicate<Episode> silence = pause -> pause.type() == Episode.Type.NO_QUORUM_LEADER && from >= pause.began().time()
             && from - pause.until(end).timestamp() <= Thresholds.AFTERMATH;
-        return first(troubles, ownBroker).or(() -> first(troubles, silence))
+        return first(troubles, ownBroker.and(Episode::isFailure)).or(() -> first(troubles, silence))
             .or(() -> first(groups(Incident.Type.NO_QUORUM_LEADER), silence));
     }
 

@@ -57,17 +57,18 @@ final class Intent {
         boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
         List<Absence> abrupt = notices.absences(group.episodes()).stream()
             .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !controllersRoll)).toList();
-        return episode -> abrupt.stream().anyMatch(absence -> isPartOf(episode, absence));
+        List<Episode> stops = group.episodes().stream()
+            .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent()).toList();
+        return episode -> stops.stream().anyMatch(stop -> follows(episode, stop) || notices.isBrokerOf(stop, episode));
+    }
+
+    private static boolean follows(Episode episode, Episode stop) {
+        return episode.trigger().node() == stop.node() && episode.trigger().at().equals(stop.from());
     }
 
     /** The fencing of a broker that leads nothing looks like a shutdown, even if the broker froze or was cut off. */
     boolean isStillUnheard(Episode down) {
         return down.lasts() && notices.absence(down).filter(Absence::isUnheard).isPresent();
-    }
-
-    private boolean isPartOf(Episode episode, Absence absence) {
-        boolean follows = episode.trigger().node() == absence.node() && episode.trigger().at().equals(absence.notice().at());
-        return follows || notices.absence(episode).filter(own -> Notices.isBrokerOf(absence, own)).isPresent();
     }
 
     /** Several nodes, each back before the next one left. */

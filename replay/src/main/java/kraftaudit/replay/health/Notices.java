@@ -9,21 +9,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.state.Origin;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
     private final Absences absences;
+    /** The times when each broker was down. */
+    private final Map<Integer, List<Episode>> downs;
     /** The phases in which brokers had none of the log directories of the phase before. */
     private final List<Health.BrokerPhase> newDisks = new ArrayList<>();
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
 
-    Notices(Absences absences, List<Health.BrokerPhase> phases) {
+    Notices(Absences absences, Health health) {
         this.absences = absences;
+        downs = Episode.only(Episode.Type.BROKER_DOWN, health.episodes()).stream().collect(Collectors.groupingBy(Episode::node));
         Map<Integer, List<String>> directories = new HashMap<>();
-        for (Health.BrokerPhase phase : phases) {
+        for (Health.BrokerPhase phase : health.brokers()) {
             List<String> before = Objects.requireNonNullElse(directories.put(phase.broker(), phase.directories()), List.of());
             if (!before.isEmpty() && !phase.directories().isEmpty() && Collections.disjoint(before, phase.directories())) {
                 newDisks.add(phase);
@@ -50,24 +55,33 @@ final class Notices {
 
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */
     List<Absence> absences(List<Episode> episodes) {
-        List<Absence> all = new ArrayList<>();
-        for (Episode episode : episodes) {
-            if (episode.partition().isEmpty()) {
-                absence(episode).ifPresent(all::add);
-            }
-        }
-        return all.stream().filter(absence -> absence.notice().type() != Notice.Type.NEW_CONTROLLER
-            || all.stream().noneMatch(other -> isBrokerOf(other, absence))).toList();
+        List<Episode> ofNodes = episodes.stream().filter(episode -> episode.partition().isEmpty()).toList();
+        return ofNodes.stream().filter(episode -> ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
+            .flatMap(episode -> absence(episode).stream()).toList();
     }
 
-    /** Whether a broker was away because of the restart of the controller in the same process. */
-    static boolean isBrokerOf(Absence broker, Absence controller) {
-        Notice ofBroker = broker.notice();
-        long restart = controller.notice().at().timestamp();
-        return controller.notice().type() == Notice.Type.NEW_CONTROLLER && broker.node() == controller.node()
-            && ofBroker.type() != Notice.Type.NEW_CONTROLLER && !broker.isStall()
-            && ofBroker.at().timestamp() - restart <= Thresholds.AFTERMATH
-            && restart - ofBroker.back().orElse(restart) <= Thresholds.AFTERMATH;
+    /** Whether a broker was down for the same event that an episode shows of the controller in its process. */
+    boolean isBrokerOf(Episode down, Episode ofController) {
+        if (down.type() != Episode.Type.BROKER_DOWN || down.node() != ofController.node()) {
+            return false;
+        }
+        long time = ofController.began().time();
+        boolean missedSoon = down.began().time() - time <= Thresholds.AFTERMATH;
+        if (ofController.type() == Episode.Type.VOTER_DOWN) {
+            // A copy that ends long before its broker was missed is old, and does not date the failure.
+            return down.lasts() && missedSoon;
+        }
+        if (ofController.type() != Episode.Type.CONTROLLER_RESTART || down.isStall() || !missedSoon) {
+            return false;
+        }
+        // If the broker was down when its controller registered, the restart belongs to that absence and to no other.
+        Optional<Episode> meanwhile = downs.get(down.node()).stream().filter(own -> spans(own, ofController.from())).findFirst();
+        long back = down.ended().map(Cause::time).orElse(time);
+        return meanwhile.orElse(down).equals(down) && time - back <= Thresholds.AFTERMATH;
+    }
+
+    private static boolean spans(Episode down, Origin at) {
+        return down.from().offset() <= at.offset() && down.ended().filter(end -> end.at().offset() <= at.offset()).isEmpty();
     }
 
     private static Optional<Notice.Type> type(Episode episode) {

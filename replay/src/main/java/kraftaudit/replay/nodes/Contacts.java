@@ -106,8 +106,8 @@ final class Contacts {
     /** The timeouts of other nodes' calls to a controller in a period; none if a call to any other controller timed out too. */
     private List<Call> timeoutsOnlyTo(int controller, Predicate<Call> inPeriod) {
         List<Call> timeouts = all.stream().filter(call -> call.isToController() && call.failed().timedOut())
-            .filter(call -> call.failed().peer() >= 0).filter(inPeriod).toList();
-        boolean onlyToIt = timeouts.stream().allMatch(call -> call.failed().peer() == controller && call.caller() != controller);
+            .filter(call -> call.failed().peer() >= 0 && call.failed().peer() != call.caller()).filter(inPeriod).toList();
+        boolean onlyToIt = timeouts.stream().allMatch(call -> call.failed().peer() == controller);
         return onlyToIt ? timeouts : List.of();
     }
 

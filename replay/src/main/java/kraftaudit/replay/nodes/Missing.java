@@ -36,12 +36,19 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
             return Optional.empty();
         }
         if (log.current().filter(Missing::serves).isPresent()) {
-            return Unanswered.of(node, cluster).map(Missing.class::cast).or(() -> formerLeader(log, cluster));
+            // A caller that has never finished starting may have a wrong address.
+            return Unanswered.of(node, cluster).filter(silence -> isAnyServing(silence.callers(), cluster))
+                .map(Missing.class::cast).or(() -> formerLeader(log, cluster));
         }
         Optional<KafkaProcess> starting = log.current().filter(process -> process.ending().isEmpty());
         return log.processes().stream().filter(Missing::hasServed).reduce((earlier, later) -> later).flatMap(KafkaProcess::ending)
             .filter(ending -> CauseKind.of(ending) == CauseKind.STOPPED && isOutlived(ending, cluster))
             .map(ending -> new ShutDown(ending.at(), starting));
+    }
+
+    private static boolean isAnyServing(List<Integer> nodes, TextLogs cluster) {
+        return nodes.stream().flatMap(node -> cluster.ofNode(node).stream()).flatMap(log -> log.current().stream())
+            .anyMatch(Missing::hasServed);
     }
 
     private static Optional<Missing> formerLeader(NodeLog log, TextLogs cluster) {

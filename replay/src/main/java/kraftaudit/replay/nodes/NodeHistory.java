@@ -82,6 +82,15 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
             || absences.stream().anyMatch(absence -> absence.lasts() && absence.notice().isOfFencing());
     }
 
+    /**
+     * Its absence at the end, if other nodes or its own process show that it has failed. A process that is merely gone may have
+     * been ended to take the copy.
+     */
+    public Optional<Absence> failure() {
+        return last.filter(absence -> !disk.isShown())
+            .filter(absence -> absence.isUnheard() || absence.cause() == CauseKind.KILLED && absence.calls().isPresent());
+    }
+
     /** Whether its text log ends with a shutdown. */
     public boolean isLeftStopped() {
         return starting.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)

@@ -20,7 +20,7 @@ import kraftaudit.replay.crash.Liveness;
  *                    acknowledged
  * @param epoch       the highest epoch in a quorum-state of those
  * @param lastEpoch   the epoch of the last record; 0 if there is none
- * @param silent      voters whose logs end just when another began a long campaign, and that never heard of it
+ * @param silent      voters that are gone, or whose logs end just when another began a long campaign that they never heard of
  * @param shortTerms  the leaders that were elected last, one after the other, and each lost the lead at once
  */
 public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer> campaigning, List<Integer> forgetful, int epoch,
@@ -43,8 +43,9 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
      *
      * @param stoppedFollowing whether its log ends long before the others, and not because it was copied early
      * @param hasNoLog         whether its log directories are here, without the metadata log that the quorum has written
+     * @param isGone           whether its history shows that it was killed or froze, whatever its log directories show
      */
-    public record Voter(int id, Liveness liveness, boolean stoppedFollowing, boolean hasNoLog) {
+    public record Voter(int id, Liveness liveness, boolean stoppedFollowing, boolean hasNoLog, boolean isGone) {
         /** Ending with a crash is a reason for caution, but no sign of its own. */
         boolean isDown() {
             return liveness.isKnownDown() || liveness == Liveness.LOST_TAIL || stoppedFollowing && liveness != Liveness.RUNNING;
@@ -72,8 +73,9 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
         List<Ballot> lonely = open.stream().filter(ballot -> ballot.epoch() - (long) lastEpoch >= LONG_CAMPAIGN).toList();
         // If an idle leader writes nothing, the others may as well be running without the candidate.
         boolean paced = terms.stream().anyMatch(Term::paced);
-        List<Integer> silent = ids(voters, voter -> paced && voter.liveness() != Liveness.RUNNING && ballots.stream()
-            .anyMatch(ballot -> ballot.node() == voter.id() && ballot.epoch() <= lastEpoch && endsWithAny(ballot, lonely)));
+        Predicate<Voter> missedCampaign = voter -> paced && voter.liveness() != Liveness.RUNNING && ballots.stream()
+            .anyMatch(ballot -> ballot.node() == voter.id() && ballot.epoch() <= lastEpoch && endsWithAny(ballot, lonely));
+        List<Integer> silent = ids(voters, missedCampaign.or(voter -> voter.isGone() && !voter.isDown()));
         return new QuorumAtEnd(ids, ids(voters, Voter::isDown), open.stream().map(Ballot::node).distinct().sorted().toList(),
             ids(voters, Voter::isForgetful), open.stream().mapToInt(Ballot::epoch).max().orElse(lastEpoch), lastEpoch, silent,
             shortTerms(terms));
@@ -120,7 +122,7 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
         return epoch - (long) lastEpoch >= LONG_CAMPAIGN;
     }
 
-    /** Whether a voter has campaigned for long, and too few of the others were there to elect it or anyone else. */
+    /** Whether so many voters have fallen silent that the others cannot elect a leader. */
     public boolean isDeserted() {
         return !silent.isEmpty() && !worksWithout(Stream.of(silent, down, campaigning).flatMap(List::stream).toList());
     }

@@ -122,7 +122,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         }
     }
 
-    /** The trouble of all nodes, the most urgent first. */
+    /** The trouble of all nodes, the most urgent first. A missing node stands before the errors that it causes. */
     public static List<LogTrouble> of(TextLogs logs) {
         return of(logs, new Remedies(logs, OptionalLong.empty()));
     }
@@ -132,7 +132,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream()).toList();
         return Stream.concat(logged.stream(), missing(logs, logged))
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
-            .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())).toList();
+            .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())
+                .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
     }
 
     /** Without the nodes whose own logs say why they do not work. */
@@ -268,6 +269,13 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         ToLongFunction<LogEvent> millis = event -> event.field(Field.MILLIS).map(Long::parseLong).orElse(0L);
         return events.stream().reduce((kept, next) -> millis.applyAsLong(next) > millis.applyAsLong(kept) ? next : kept)
             .orElseThrow();
+    }
+
+    /** Whether a process finished starting after the last of its endings. */
+    public boolean isRestarted() {
+        LogTime failed = endings.get(endings.size() - 1).at();
+        return node.processes().stream()
+            .anyMatch(process -> process.first().compareTo(failed) > 0 && process.ready().isPresent());
     }
 
     /** Whether the node stands for election again and again. */

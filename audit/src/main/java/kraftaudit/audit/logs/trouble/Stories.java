@@ -1,0 +1,219 @@
+package kraftaudit.audit.logs.trouble;
+
+import static kraftaudit.audit.logs.trouble.LogWords.at;
+import static kraftaudit.audit.logs.trouble.LogWords.cause;
+import static kraftaudit.audit.logs.trouble.LogWords.event;
+import static kraftaudit.audit.logs.trouble.LogWords.isOfLogDirectory;
+import static kraftaudit.audit.logs.trouble.LogWords.time;
+import static kraftaudit.audit.logs.trouble.LogWords.times;
+import static kraftaudit.audit.logs.trouble.LogWords.why;
+import static kraftaudit.audit.logs.trouble.LogWords.withType;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import kraftaudit.audit.English;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.RootException;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Missing;
+import kraftaudit.replay.nodes.Unanswered;
+
+/** Tells the trouble that text logs show. */
+public final class Stories {
+    /** A longer message of an exception goes below the headline. */
+    private static final int LONGEST_IN_HEADLINE = 100;
+    private static final long WENT_ON_MS = 5_000;
+
+    private Stories() {
+    }
+
+    public static Tale of(LogTrouble trouble) {
+        return of(trouble, LogWords.node(trouble.node()));
+    }
+
+    /** @param node what to call the node */
+    public static Tale of(LogTrouble trouble, String node) {
+        List<LogEvent> events = trouble.events();
+        if (trouble.missing().isPresent()) {
+            return missing(trouble.missing().get(), node);
+        }
+        if (trouble.isRestoredDisk()) {
+            return Tale.of(node + " came back with an older copy of the disk", "it had shut down completely"
+                + at(trouble.endings().get(0).at()) + ", but its next start found no sign of that (" + events.get(0).line() + ")",
+                "a copy of the log directory without its hidden files would have the same effect");
+        }
+        return switch (trouble.kind()) {
+            case DOWN -> failures(trouble, node);
+            case FAILED_EARLIER -> failures(trouble, node).thenIf(trouble.isRestarted(), "it has since started successfully");
+            case BLOCKED -> blocked(trouble, node).then(repeats(events));
+            case TAILS_CUT -> tailsCut(events, node);
+            case TRUNCATED -> truncated(events, node);
+            case ONGOING -> ongoing(events, node);
+            case UNRECOGNIZED -> unrecognized(events, node);
+            case SURVIVED -> survived(trouble, trouble.node().nodeId().isPresent() ? node : "a text log");
+            case VANISHED -> vanished(trouble, node);
+        };
+    }
+
+    private static Tale blocked(LogTrouble trouble, String node) {
+        if (trouble.isCampaign()) {
+            return Tale.of(node + " has no quorum leader at the end of its log", "it stood for election and got no majority");
+        }
+        return Tale.of(node + " has an unresolved problem: " + cause(trouble.events().get(0)));
+    }
+
+    private static Tale tailsCut(List<LogEvent> events, String node) {
+        LogEvent first = events.get(0);
+        String when = first.first().isKnown() ? "at " + time(first.first()) + ", " : "";
+        return Tale.of("messages sent with acks=1 may be lost: " + when + node + " " + event(first))
+            .thenIf(events.size() > 1, "it logged " + English.count(events.size() - 1L, "more truncation"));
+    }
+
+    private static Tale truncated(List<LogEvent> events, String node) {
+        List<String> partitions = events.stream().flatMap(event -> event.field(Field.PARTITION).stream()).distinct().toList();
+        boolean single = partitions.size() == 1;
+        return Tale.of(node + " dropped committed messages of "
+            + (single ? partitions.get(0) : English.count(partitions.size(), "partition")),
+            "it truncated " + (single ? "that log" : "those logs") + " below the high watermark"
+                + (single || !events.get(0).first().isKnown() ? "" : ", beginning") + at(events.get(0).first()));
+    }
+
+    private static Tale ongoing(List<LogEvent> events, String node) {
+        LogEvent latest = last(events);
+        if (latest.is("BROKER_FENCED")) {
+            return Tale.of(node + " " + event(latest), "that was" + at(latest.last()) + ", and the broker is still fenced");
+        }
+        return Tale.of(node + " keeps reporting a problem: " + event(LogTrouble.longest(events))).then(repeats(events));
+    }
+
+    private static Tale unrecognized(List<LogEvent> events, String node) {
+        return Tale.of(node + " logged an error that kraft-audit does not know: " + LogWords.unknown(events.get(0)))
+            .then(repeats(events.subList(0, 1)))
+            .thenIf(events.size() > 1, "it also logged " + English.count(events.size() - 1L, "other unknown error"));
+    }
+
+    private static Tale survived(LogTrouble trouble, String who) {
+        List<LogEvent> events = trouble.events();
+        return Tale.of(who + " reported a problem" + at(events.get(0).first()) + ": " + event(LogTrouble.longest(events)))
+            .then(repeats(events).filter(any -> count(events) > 1)).then(outcome(trouble));
+    }
+
+    private static Optional<String> outcome(LogTrouble survived) {
+        return survived.ended().map(remedy -> "that ended when " + switch (remedy) {
+            case PEER_STARTED -> "another node was restarted";
+            case BROKER_UNFENCED -> "a broker was unfenced";
+            case NEW_LEADER -> "the quorum had a new leader";
+            case ISR_CHANGED -> "replicas were back in sync";
+            case CREDENTIAL_STORED -> "a credential was stored";
+            case ADDRESS_CORRECTED -> "it was restarted with another address in controller.quorum.voters";
+        }).or(() -> Optional.of("the process kept running").filter(any -> wentOn(survived)));
+    }
+
+    private static boolean wentOn(LogTrouble trouble) {
+        LogTime reported = last(trouble.events()).last();
+        return trouble.node().processes().stream().anyMatch(process -> process.first().compareTo(reported) <= 0
+            && process.last().millis() - reported.millis() > WENT_ON_MS);
+    }
+
+    private static Tale vanished(LogTrouble trouble, String node) {
+        int count = trouble.endings().size();
+        String time = time(last(trouble.endings()).at());
+        return Tale.of(node + (count == 1 ? " ended without logging why, after "
+            : " ended " + times(count) + " without logging why, most recently after ") + time,
+            trouble.blame().kind() == CauseKind.POWER_LOSS ? "its next start found writes missing, as after a power loss"
+                : "a kill or a power loss leaves no line");
+    }
+
+    private static Tale missing(Missing missing, String node) {
+        if (missing instanceof Unanswered silence) {
+            return unanswered(silence, node, ids -> Names.nodes("node", ids));
+        }
+        if (missing instanceof Missing.ShutDown down) {
+            return Tale.of(node + " was shut down" + at(down.since()) + down.starting()
+                .map(process -> ", and its log ends during the start at " + time(process.first(), down.since()))
+                .orElse(", and its log shows no successful start since"), "other nodes went on running");
+        }
+        return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while the calls to it timed out",
+            "nothing shows that the other nodes can reach it again");
+    }
+
+    /** @param names says what to call the callers */
+    public static Tale unanswered(Unanswered silence, String node, Function<List<Integer>, String> names) {
+        return Tale.of(node + " is down or cut off", "its text log ends at " + time(silence.since())
+            + " without a shutdown, and " + names.apply(silence.callers()) + " cannot reach it");
+    }
+
+    private static Tale failures(LogTrouble trouble, String node) {
+        List<Ending> endings = trouble.endings();
+        Ending first = endings.get(0);
+        Ending latest = last(endings);
+        String verb = latest.kind() == Ending.Kind.HALTED ? "halted" : "failed to start";
+        if (endings.size() == 1) {
+            return failure(node + " " + verb + at(latest.at()), latest, "");
+        }
+        if (first.kind() == Ending.Kind.HALTED && latest.kind() == Ending.Kind.FAILED_START) {
+            return Tale.of(node + " halted" + at(first.at()) + ": " + withType(first.cause().orElseThrow()),
+                laterStarts(endings));
+        }
+        String kind = trouble.cause().orElseThrow().kind();
+        String often = verb + " " + times(endings.size());
+        String period = " between " + time(first.at()) + " and " + time(latest.at(), first.at());
+        if (!endings.stream().allMatch(ending -> ending.cause().orElseThrow().kind().equals(kind))) {
+            return failure(node + " " + often + ", most recently", latest, " with this error")
+                .then(Optional.of("that was" + period));
+        }
+        if (trouble.kind() == LogTrouble.Kind.DOWN && endings.size() > 2) {
+            return failure(node + " is in a crash loop", latest, "")
+                .then(Optional.of("it " + often + period + ", each time with that error"));
+        }
+        return failure(node + " " + often, latest, "")
+            .then(Optional.of("that was" + period + ", each time with the same error"));
+    }
+
+    /** What became of the starts after a halt. */
+    private static String laterStarts(List<Ending> endings) {
+        boolean once = endings.size() == 2;
+        String starts = once ? "the next start" : English.count(endings.size() - 1L, "later start");
+        String error = why(last(endings));
+        if (error.equals(why(endings.get(0)))) {
+            return starts + " failed the same way";
+        }
+        return starts + (once ? " failed too: " : " failed too, the last with this error: ") + error;
+    }
+
+    /** An earlier error of the process says more than the line with which it gave up. */
+    private static Tale failure(String what, Ending ending, String withError) {
+        Optional<LogEvent> before = ending.before().filter(event -> !isOfLogDirectory(event));
+        LogEvent stated = ending.stated().orElseThrow();
+        if (before.isPresent()) {
+            return Tale.of(what + " after this error: " + cause(before.get()), "in the end it exited: " + cause(stated));
+        }
+        Optional<RootException> wordy = stated.exception().filter(root -> root.message().length() > LONGEST_IN_HEADLINE);
+        if (wordy.isPresent() && ending.before().isEmpty() && stated.is("FATAL_FAULT") && stated.reason().isEmpty()) {
+            return Tale.of(what + withError + ": " + wordy.get().type(), "it logged a " + why(ending));
+        }
+        return Tale.of(what + withError + ": " + why(ending));
+    }
+
+    private static long count(List<LogEvent> events) {
+        return events.stream().mapToLong(LogEvent::count).sum();
+    }
+
+    /** When and how often something was logged; empty if the lines have no time. */
+    private static Optional<String> repeats(List<LogEvent> events) {
+        LogTime first = events.get(0).first();
+        LogTime last = events.stream().map(LogEvent::last).max(LogTime::compareTo).orElseThrow();
+        String often = count(events) == 1 ? "" : " " + times(count(events));
+        return Optional.of("it logged this" + often + (time(first).equals(time(last)) ? " at " + time(first)
+            : " from " + time(first) + " to " + time(last, first))).filter(any -> first.isKnown());
+    }
+
+    private static <T> T last(List<T> list) {
+        return list.get(list.size() - 1);
+    }
+}
