@@ -96,7 +96,7 @@ class HalfCopiedTest {
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
         String report = run(0, "audit", "--stopped", folder);
-        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, and no copy has its records."), report);
+        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, but no copy has the records of that epoch."), report);
         assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
@@ -129,7 +129,7 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack records of its metadata log\\. "
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack part of its metadata log\\. "
             + "Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
     }
 
@@ -147,7 +147,7 @@ class HalfCopiedTest {
         assertTrue(run(1, "audit", folder).startsWith("AT RISK Not read: second (symbolic link: not followed)."));
         copy("reconfiguration", "node2");
         String whole = run(0, "audit", folder);
-        assertTrue(whole.contains("metadata log of 2 of 2 voters") && !whole.contains("Not read"), "every voter is here");
+        assertTrue(whole.contains("metadata logs of both voters") && !whole.contains("Not read"), "every voter is here");
     }
 
     private void delete(String node, String glob) throws IOException {
@@ -220,7 +220,7 @@ class HalfCopiedTest {
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);
-        assertTrue(report.contains("The copies lack a majority of the voters"), report);
+        assertTrue(report.contains("The copies do not cover a majority of the voters"), report);
         assertTrue(report.contains("node2: empty folder: nothing was copied to it"), report);
     }
 

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import kraftaudit.audit.English;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.replay.CaptureHistory;
@@ -23,9 +25,14 @@ public final class BeyondCopies {
 
     /** The clearest sign, as a clause; empty if there is none. */
     public static Optional<String> of(CaptureHistory history, Recovery recovery) {
+        return of(history, recovery, ids -> Names.nodes("node", ids));
+    }
+
+    /** @param names says what to call some nodes */
+    static Optional<String> of(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
         return epoch(history, lastEpoch(history)).or(() -> records(history, recovery))
-            .or(() -> leader(history, recovery).map(leader -> "node " + leader.id() + " led epoch " + leader.epoch()
-                + ", and no copy has its records"));
+            .or(() -> leader(history, recovery).map(leader -> names.apply(List.of(leader.id())) + " led epoch " + leader.epoch()
+                + ", but no copy has the records of that epoch"));
     }
 
     /**
@@ -58,9 +65,9 @@ public final class BeyondCopies {
         history.copies().forEach(copy -> copy.scan().leaderEpochs().flatMap(FileReading::value).stream()
             .flatMap(epochs -> epochs.starts().stream()).filter(start -> start.epoch() > last).findFirst()
             .ifPresent(start -> later.computeIfAbsent(start, key -> new ArrayList<>()).add(copy.id().name())));
-        return later.entrySet().stream().findFirst().map(entry -> "by leader-epoch-checkpoint of "
-            + English.and(entry.getValue()) + ", epoch " + entry.getKey().epoch() + " began at offset "
-            + entry.getKey().startOffset() + ", and no copy has its records");
+        return later.entrySet().stream().findFirst().map(entry -> "leader-epoch-checkpoint in "
+            + English.and(entry.getValue()) + " shows that epoch " + entry.getKey().epoch() + " began at offset "
+            + entry.getKey().startOffset() + ", but no copy has the records of that epoch");
     }
 
     private static Optional<String> records(CaptureHistory history, Recovery recovery) {

@@ -9,6 +9,7 @@ import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -63,9 +64,11 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         CaptureHistory history = report.cluster();
         LastChange last = LastChange.of(history);
         CommittedVoters voters = CommittedVoters.of(history, recovery);
-        RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList());
+        Nodes nodes = Nodes.of(report.analysis());
+        RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(),
+            nodes::brief);
         Readiness kip1262 = Readiness.of(report.analysis(), whole.profile()).beside(found);
-        Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history));
+        Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
         boolean unchanged = last.change().isEmpty() && !voters.ids().isEmpty() && BeyondCopies.of(history, recovery).isEmpty();

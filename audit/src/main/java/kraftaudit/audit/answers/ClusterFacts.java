@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -29,16 +31,17 @@ final class ClusterFacts {
     }
 
     private static Optional<NodeAnswer> leader(Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
         List<Term> terms = Histories.of(analysis).terms();
         if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
             return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
-                .map(leader -> new NodeAnswer("Last leader", "node " + leader.id(), "elected before the log begins"));
+                .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the log begins"));
         }
         Term last = terms.get(terms.size() - 1);
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
-        String reason = terms.size() == 1 && fromStart ? "it has led all along, since " + TimeWords.second(last.elected())
-            : "since " + TimeWords.second(last.elected()) + "; the log shows " + Names.count(terms.size(), "election");
-        return Optional.of(new NodeAnswer("Last leader", "node " + last.leader(), reason));
+        String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + TimeWords.second(last.elected())
+            : "elected at " + TimeWords.second(last.elected()) + "; the log shows " + Names.count(terms.size(), "election");
+        return Optional.of(new NodeAnswer("Last leader", nodes.name(List.of(last.leader())), reason));
     }
 
     private static Optional<NodeAnswer> size(Analysis analysis) {
@@ -47,8 +50,8 @@ final class ClusterFacts {
             + Names.count(end.count(Kind.TOPIC), "topic") + ", " + Names.count(end.count(Kind.PARTITION), "partition");
         return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
             String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
-            return new NodeAnswer("Size", size, "`kraft-audit changes` lists what happened in "
-                + (from.offset() == 0 ? "the " + age + " since the cluster was created" : "the last " + age));
+            return new NodeAnswer("Size", size, "the log covers the " + (from.offset() == 0 ? "cluster's first " : "last ") + age
+                + "; `kraft-audit changes` lists what happened");
         });
     }
 
@@ -62,7 +65,7 @@ final class ClusterFacts {
             open.put("the quorum will elect a leader again", "too few voters were running when the copies were taken");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
-            open.put("the nodes are still running", "only a copy by `kraft-audit collect` shows running processes");
+            open.put("the nodes are still running", "only `kraft-audit collect` records which processes are running");
         }
         if (end.orphans().isEmpty()) {
             open.put("every replica is on a registered broker", "the copies do not show all brokers");
@@ -73,9 +76,10 @@ final class ClusterFacts {
         }
         if (!end.unchecked().isEmpty()) {
             open.put("the stored broker settings are in force", "no text log shows the last start of "
-                + Names.nodes("broker", end.unchecked()));
+                + Nodes.of(analysis).brief(end.unchecked()));
         }
-        return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Not shown",
-            "whether " + String.join(", and whether ", open.keySet()), String.join("; ", open.values())));
+        return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Unknown",
+            English.and(open.keySet().stream().map(question -> "whether " + question).toList()), String.join("; ",
+                open.values())));
     }
 }

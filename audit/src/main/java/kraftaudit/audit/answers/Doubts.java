@@ -11,9 +11,10 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
-import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.CaptureHistory;
@@ -39,7 +40,8 @@ final class Doubts {
                 .because(VoterChangeWords.written(change))
                 .at(change.appended().timestamp())));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, leader,
-            "Controller " + leader.id() + " led epoch " + leader.epoch() + ", and no copy has its records.")
+            IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
+                + ", but no copy has the records of that epoch"))
             .about(List.of(leader.id()))));
         if (recovery.provenEnd() == 0) {
             doubts.add(Assessment.of(Urgency.UNCERTAIN, history.clusterIds(), history.main().isEmpty()
@@ -60,33 +62,32 @@ final class Doubts {
             return "No copy holds a record of the metadata log.";
         }
         return "Nothing that was examined keeps "
-            + Names.nodes("node", start.nodes().stream().map(NextStart.NodeStart::id).toList())
+            + Nodes.of(analysis).brief(start.nodes().stream().map(NextStart.NodeStart::id).toList())
             + " from starting. No copy holds a record of the metadata log, so the cluster is new or was formatted again.";
     }
 
     private static Assessment missingVoters(Analysis analysis, Recovery recovery) {
         CaptureHistory history = analysis.cluster();
         List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().sorted().toList();
-        String controllers = Names.nodes("controller", missing);
+        String controllers = Nodes.of(analysis).brief(missing);
         String unseen = "The quorum may have committed records that are in none of these copies.";
         // A copy with another directory id, or without any id, can still be of a controller.
         boolean perhaps = history.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains));
         if (perhaps) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies lack a majority of the voters: no copy is known to "
-                + "be that "
-                + "of " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies do not cover a majority of the voters: none is known "
+                + "to come from " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
         String voters = Stream.concat(recovery.present().stream().map(Voter::id), missing.stream()).distinct().sorted()
             .map(String::valueOf).collect(Collectors.joining(","));
         List<Action> copyOrRecover = List.of(
             Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it."),
-            Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, and only then, recover the "
-                + "quorum from "
-                + "these copies. Do not format a controller again: the brokers would rename their partition folders to *-stray.")
+            Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, recover the quorum from these "
+                + "copies. Otherwise skip this step. Do not format a controller again: the brokers would rename their partition "
+                + "folders to *-stray.")
                 .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies lack a majority of the voters: the files of "
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies do not cover a majority of the voters: the files of "
                 + controllers
                 + " are missing.").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
         }
@@ -100,8 +101,8 @@ final class Doubts {
     private static Optional<Action> holdStoppedBrokers(Analysis analysis) {
         List<Integer> stopped = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id)
             .filter(id -> analysis.replicas().liveness(id).isKnownDown()).toList();
-        return stopped.isEmpty() ? Optional.empty() : Optional.of(Action.of(Action.Type.HOLD, stopped, "Leave it stopped until "
-            + "you have audited it together with a controller. Its own metadata does not show what happened while it was down, "
-            + "so its start could discard messages."));
+        return stopped.isEmpty() ? Optional.empty() : Optional.of(Action.of(Action.Type.HOLD, stopped, "Leave Kafka stopped "
+            + "until a new audit with the copy of a controller shows that a start is safe. A broker's own metadata does not "
+            + "show what happened while it was down, so a start may discard messages."));
     }
 }

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import kraftaudit.audit.English;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
@@ -19,16 +21,28 @@ import kraftaudit.replay.Series;
 public record RecoverFrom(Optional<String> copy, String reason) implements Answer {
     /** Up to this many copies are named one by one; of more, only the number is shown. */
     private static final int NAMED = 4;
+    private static final Function<List<Integer>, String> VOTERS = ids -> Names.nodes("voter", ids);
 
     /** The answer for one of the histories of a capture. One that only replaced the real history points to that. */
     public static RecoverFrom of(CaptureHistory history, Recovery recovery, List<CaptureHistory> all) {
+        return of(history, recovery, all, VOTERS);
+    }
+
+    /** @param names says what to call some nodes */
+    static RecoverFrom of(CaptureHistory history, Recovery recovery, List<CaptureHistory> all,
+        Function<List<Integer>, String> names) {
         return all.stream().flatMap(old -> Reformatted.of(old, history).stream()).findFirst()
-            .map(pair -> new RecoverFrom(Optional.of(pair.holder().id().name()), "NOT from this history, which began when the "
-                + "controllers were formatted again; stop the controllers now")).orElseGet(() -> of(history, recovery));
+            .map(pair -> new RecoverFrom(Optional.of(pair.holder().id().name()), "it has the old history; do NOT recover from "
+                + "the new one, which began when the quorum was formatted again"))
+            .orElseGet(() -> ofOne(history, recovery, names));
     }
 
     /** The answer for a cluster. */
     public static RecoverFrom of(CaptureHistory history, Recovery recovery) {
+        return ofOne(history, recovery, VOTERS);
+    }
+
+    private static RecoverFrom ofOne(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
         if (recovery.best().isEmpty()) {
             return new RecoverFrom(Optional.empty(), "no copy holds a record or a checkpoint");
         }
@@ -43,7 +57,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         // The other voters can have elected another leader, and gone on without what this one wrote.
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
             .ifPresent(leader -> reasons.add("NOT YET: " + leader.brief() + ", and the others may have gone on without it"));
-        BeyondCopies.of(history, recovery).ifPresent(sign -> reasons.add("NOT YET: " + sign));
+        BeyondCopies.of(history, recovery, names).ifPresent(sign -> reasons.add("NOT YET: " + sign));
         history.series().current().stream().filter(copy -> copy.held().firstBreak().isPresent()
             && copy.held().lastEpoch().orElse(-1) > best.lastEpoch()).findFirst().ifPresent(copy ->
             reasons.add("NOT YET: " + copy.id().name() + " has a later epoch behind a break in its log"));
@@ -55,7 +69,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         } else if (recovery.provenEnd() == 0) {
             reasons.add("the longest log of the latest epoch; nothing is proven");
         } else {
-            reasons.add(best.holdsProven() ? "holds every proven record" : "INCOMPLETE: no copy holds every proven record");
+            reasons.add(best.holdsProven() ? "it has every record known to be committed"
+                : "INCOMPLETE: no copy has every record known to be committed");
         }
         if (!history.series().isCurrent(best.copy())) {
             reasons.add("it is from an EARLIER capture, because the newest holds less");
@@ -70,8 +85,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
                 : "other copies hold " + records + " that " + best.copy() + " lacks");
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
-            reasons.add((recovery.missing().size() == 1 ? "voter " : "voters ")
-                + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may know more");
+            reasons.add(names.apply(recovery.missing().stream().map(Voter::id).distinct().toList()) + " may have later records");
         }
         return new RecoverFrom(Optional.of(best.copy()), String.join("; ", reasons));
     }
@@ -81,7 +95,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         List<Recovery.Ranked> others = recovery.ranking().stream()
             .filter(copy -> !copy.copy().equals(best.copy()) && series.isCurrent(copy.copy())).toList();
         if (others.isEmpty()) {
-            return Optional.of(series.hasSeveralTimes() ? "the only copy of the newest capture" : "the only copy here");
+            return Optional.of(series.hasSeveralTimes() ? "it is the only copy in the newest capture" : "it is the only "
+                + "copy here");
         }
         Map<Long, List<String>> byNumber = new LinkedHashMap<>();
         others.stream().filter(copy -> copy.lacksProven() > 0)
@@ -92,12 +107,13 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         long lacking = byNumber.values().stream().mapToLong(List::size).sum();
         if (lacking > NAMED) {
-            return Optional.of(lacking + " others lack some");
+            return Optional.of(lacking + " other copies lack some committed records");
         }
         List<String> parts = new ArrayList<>();
-        byNumber.forEach((number, copies) ->
-            parts.add(English.and(copies.stream().sorted().toList()) + (copies.size() == 1 ? " lacks " : " lack ") + number));
-        return Optional.of(String.join(", ", parts) + " of them");
+        byNumber.forEach((number, copies) -> parts.add(English.and(copies.stream().sorted().toList())
+            + Names.verb(copies.size(), "lacks ", "lack ") + (parts.isEmpty() ? English.count(number, "committed record")
+            : number)));
+        return Optional.of(String.join(", ", parts));
     }
 
     @Override

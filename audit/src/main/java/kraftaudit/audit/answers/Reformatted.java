@@ -4,7 +4,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import kraftaudit.audit.English;
+import java.util.function.Function;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
@@ -50,7 +51,14 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
 
     /** What to do at once, as one sentence with a full stop. */
     public String advice() {
-        return "Stop the controllers now (" + English.and(controllers.stream().map(copy -> copy.id().name()).toList())
-            + "): they were formatted again, and will overwrite the old metadata in " + holder.id().name() + ".";
+        return advice(ids -> Names.nodes("controller", ids));
+    }
+
+    /** @param names says what to call some nodes */
+    public String advice(Function<List<Integer>, String> names) {
+        List<Integer> ids = controllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().sorted().boxed()
+            .toList();
+        return "Stop " + names.apply(ids) + " now:" + Names.verb(ids.size(), "it was", "they were")
+            + " formatted again, and will overwrite the old metadata in " + holder.id().name() + ".";
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -29,7 +30,8 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         this(things, reason, List.of());
     }
 
-    static Undecided of(CaptureHistory history, LastChange last, Recovery recovery, Optional<StoppedAnswer> stopped) {
+    static Undecided of(CaptureHistory history, LastChange last, Recovery recovery, Optional<StoppedAnswer> stopped,
+        Function<List<Integer>, String> names) {
         List<String> things = new ArrayList<>();
         Optional<Branch> main = history.main().filter(branch -> branch.provenEnd() < branch.held().endOffset());
         main.ifPresent(branch -> {
@@ -44,7 +46,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         Optional<Leader> later = BeyondCopies.leader(history, recovery);
         if (things.isEmpty() && later.isPresent()) {
             return new Undecided(List.of("epoch " + later.get().epoch()),
-                "a new copy of node " + later.get().id() + " may show what it wrote as the leader");
+                "a new copy of " + names.apply(List.of(later.get().id())) + " may show what it wrote as the leader");
         }
         Optional<String> loose = history.main().filter(branch -> !branch.undecidedBeforeGaps().isEmpty())
             .map(Undecided::beforeGaps);
@@ -53,7 +55,9 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         }
         loose.ifPresent(things::add);
         return new Undecided(things, unused(history).map(why -> "--high-watermark " + why).orElseGet(() ->
-            things.isEmpty() ? everything(history) : wouldDecide(history, recovery, stopped)));
+            things.isEmpty() ? everything(history)
+                : (main.isPresent() ? "the end of the log is not known to be committed; " : "")
+                    + wouldDecide(history, recovery, stopped, names)));
     }
 
     /** Such as {@code the last 12 records before a gap}. */
@@ -87,18 +91,18 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
     }
 
     /** Names only what can help: a voter whose copy is here has nothing more to tell. */
-    private static String wouldDecide(CaptureHistory history, Recovery recovery, Optional<StoppedAnswer> stopped) {
+    private static String wouldDecide(CaptureHistory history, Recovery recovery, Optional<StoppedAnswer> stopped,
+        Function<List<Integer>, String> names) {
         if (stopped.isPresent()) {
-            return "if the nodes were stopped when you copied them, add --stopped to learn "
-                + (stopped.get().provenEndThen() >= history.main().get().held().endOffset() ? "" : "more about ")
-                + "what was committed";
+            return "if the nodes were stopped when you copied them, add --stopped to "
+                + (stopped.get().provenEndThen() >= history.main().get().held().endOffset() ? "settle that" : "learn more");
         }
         if (!recovery.missing().isEmpty()) {
-            return (recovery.missing().size() == 1 ? "a copy of voter " : "copies of voters ")
-                + English.and(recovery.missing().stream().map(Voter::id).toList()) + " may show what was committed";
+            return (recovery.missing().size() == 1 ? "a copy of " : "copies of ")
+                + names.apply(recovery.missing().stream().map(Voter::id).distinct().toList()) + " may settle that";
         }
         if (BeyondCopies.of(history, recovery).isPresent()) {
-            return "complete copies may show what was committed";
+            return "complete copies may settle that";
         }
         Branch main = history.main().get();
         if (main.held().isEmpty() || main.provenEnd() < main.held().startOffset() || !main.held().gaps().isEmpty()) {
@@ -106,9 +110,9 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         }
         long end = main.held().endOffset();
         int epoch = main.held().lastEpoch().getAsInt();
-        return "at the end of the log" + (history.options().highWatermark().isPresent() ? ""
-            : "; if kafka-metadata-quorum showed high watermark " + end + " in epoch " + epoch
-                + ", add --high-watermark " + end + "@" + epoch);
+        return history.options().highWatermark().isPresent() ? "the given high watermark does not reach that far"
+            : "if kafka-metadata-quorum showed high watermark " + end + " in epoch " + epoch + ", add --high-watermark " + end
+                + "@" + epoch;
     }
 
     /** This answer, with rules that could not be decided, and with what followed a log that is not complete here. */
@@ -123,7 +127,8 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         if (!rules.isEmpty()) {
             all.add(words(rules));
         }
-        return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14" : "--details says why"
+        return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14" : "could not be fully "
+            + "checked; --details says why"
             : cut ? reason + "; see F14 for the later records" : reason, rules);
     }
 

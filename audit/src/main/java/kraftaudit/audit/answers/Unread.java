@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.replay.CaptureHistory;
 
 /** Names the files that could not be read. Every report begins with them, since its answers had to do without them. */
@@ -33,17 +32,12 @@ public final class Unread {
         List<Finding> named = Stream.concat(unread.stream().filter(found -> found.where().copy().isEmpty()).limit(MOST_NAMED),
             unread.stream().filter(found -> !found.where().copy().isEmpty()).limit(1)).toList();
         Map<String, String> byReason = named.stream().collect(Collectors.groupingBy(
-            Unread::reason, LinkedHashMap::new,
+            Finding::found, LinkedHashMap::new,
             Collectors.mapping(found -> found.where().place().map(place -> place.file()).orElse(found.subject()),
                 Collectors.joining(", "))));
         int more = unread.size() - named.size();
         return Optional.of(byReason.entrySet().stream().map(reason -> reason.getValue() + " (" + reason.getKey() + ")")
             .collect(Collectors.joining(", ", "Not read: ", more == 0 ? "." : " and " + English.count(more, "more file") + ".")));
-    }
-
-    private static String reason(Finding finding) {
-        String found = finding.found();
-        return found.startsWith(SharedWords.NOT_READ) ? found.substring(SharedWords.NOT_READ.length()) : found;
     }
 
     /** Whether a finding says that a log lacks its last records. */

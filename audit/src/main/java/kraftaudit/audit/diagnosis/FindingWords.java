@@ -44,10 +44,15 @@ public final class FindingWords {
         return "In detail: " + clauseWithPlace(finding) + ".";
     }
 
-    /** The same for a rule that has a headline of its own. It leaves out a subject that only repeats the headline. */
+    /** What was found and its place, below a summary that already names the subject. */
     static String found(Finding finding) {
-        return finding.ruleId().equals("F14") ? IncidentWords.sentence(clause(finding.found()) + " (" + where(finding) + ")")
-            : detail(finding);
+        return IncidentWords.sentence(clause(finding.found()) + " (" + where(finding) + ")");
+    }
+
+    /** Only the place, below a summary that needs no further values. */
+    static String pointer(Finding finding) {
+        String place = where(finding);
+        return place.isEmpty() ? detail(finding) : "See " + place + ".";
     }
 
     private static String clauseWithPlace(Finding finding) {

@@ -19,6 +19,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.diagnosis.RuleDefaults.Headline;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Blame;
@@ -134,10 +135,10 @@ final class Grouping {
             return List.of();
         }
         RulePage page = page(finding);
-        Optional<String> headline = RuleDefaults.headline(scene);
-        Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), headline.orElse("")).about(scene.node())
-            .at(finding.where().timestamp().orElse(-1))
-            .because(headline.map(any -> FindingWords.found(finding)).stream().toList()).because(page.causes());
+        Optional<Headline> headline = RuleDefaults.headline(scene);
+        Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), headline.map(Headline::summary).orElse(""))
+            .about(scene.node()).at(finding.where().timestamp().orElse(-1))
+            .because(headline.map(Headline::evidence).stream().toList()).because(page.causes());
         String advice = String.join(" ", page.section("What to do"));
         if (finding.severity() == Severity.NOTE) {
             return List.of(assessment.as(Role.DETAIL));

@@ -3,6 +3,7 @@ package kraftaudit.audit.diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
@@ -25,17 +26,23 @@ final class QuorumFaults {
     private QuorumFaults() {
     }
 
-    private record Fault(Urgency urgency, String what, String why, List<Action> steps) {
+    /** @param evidence the sentence on what shows it */
+    private record Fault(Urgency urgency, String what, String why, List<Action> steps, Function<Finding, String> evidence) {
         Fault(String what, String why, Action... steps) {
-            this(Urgency.AT_RISK, what, why, List.of(steps));
+            this(what, why, List.of(steps));
         }
 
         Fault(String what, String why, List<Action> steps) {
-            this(Urgency.AT_RISK, what, why, steps);
+            this(Urgency.AT_RISK, what, why, steps, FindingWords::detail);
         }
 
         Fault as(Urgency other) {
-            return new Fault(other, what, why, steps);
+            return new Fault(other, what, why, steps, evidence);
+        }
+
+        /** Its own words say all that an operator needs, so the values of the finding are left to --details. */
+        Fault withoutValues() {
+            return new Fault(urgency, what, why, steps, FindingWords::pointer);
         }
     }
 
@@ -55,7 +62,7 @@ final class QuorumFaults {
         }
         return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
-            .because(FindingWords.detail(finding))
+            .because(fault.evidence().apply(finding))
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
     }
 
@@ -76,7 +83,7 @@ final class QuorumFaults {
         return Assessment.of(Urgency.UNCERTAIN, finding.ruleId(), "The metadata log of " + scene.nodeName()
             + " goes much further than those of the controllers.").about(scene.node()).as(Assessment.Role.DETAIL)
             .because("Either the controllers were copied long before it, or they have lost metadata.")
-            .because(FindingWords.detail(finding))
+            .because(FindingWords.pointer(finding))
             .needs(Action.of(Type.CHECK, scene.voters(), "Copy the log directory again, and repeat the audit. If the controllers "
                 + "are down, start none of them before that."));
     }
@@ -122,7 +129,7 @@ final class QuorumFaults {
                     + "voters have elected a leader of their own."),
                 Action.of(Type.FOLLOW_UP, "If there is no second leader, start the other voters first, and then "
                     + scene.concernedName() + ", one at a time. Restart each controller once more after it has caught up."))
-                .as(Urgency.ACT_NOW);
+                .as(Urgency.ACT_NOW).withoutValues();
             default -> ofVoters(scene);
         };
     }
@@ -197,7 +204,8 @@ final class QuorumFaults {
             case "V22" -> new Fault("The voters were set by hand " + scene.place() + ", and not by a leader.",
                 "That is how a quorum is recovered after it has lost its majority. Committed records that the chosen copy "
                     + "lacked were lost.", Action.of(Type.FOLLOW_UP, "If you recovered " + scene.votersName() + " yourself, "
-                    + "keep the recovery's manifest.json with the case. Otherwise find out who replaced the metadata log."));
+                    + "keep the recovery's manifest.json with your records. Otherwise find out who replaced the metadata log."))
+                .withoutValues();
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -266,7 +274,7 @@ final class QuorumFaults {
         return switch (scene.finding().ruleId()) {
             case "M10" -> new Fault(fails + "metadata.version requires a cluster id record that is missing.",
                 "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 allows the "
-                    + "level as an unstable feature, but does not have KIP-1262.", build, keepId);
+                    + "level as an unstable feature, but does not have KIP-1262.", build, keepId).withoutValues();
             case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",
                 "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
                 keepId);

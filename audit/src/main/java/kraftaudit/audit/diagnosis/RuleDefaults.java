@@ -42,13 +42,19 @@ final class RuleDefaults {
         return UNCERTAIN_NOTES.contains(finding.ruleId()) ? Optional.of(Urgency.UNCERTAIN) : Optional.empty();
     }
 
+    /** @param evidence a sentence on what shows it */
+    record Headline(String summary, String evidence) {
+    }
+
     /** Empty if the message of the finding is short enough to serve as one. */
-    static Optional<String> headline(Scene scene) {
+    static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
         return switch (finding.ruleId()) {
-            case "F14" -> Optional.of("The copy of " + scene.nodeName()
-                + (finding.severity() == Severity.NOTE ? " may lack" : " lacks") + " records of its metadata log.");
-            case "C06" -> Optional.of("A checkpoint of " + scene.nodeName() + " goes beyond the end of its metadata log.");
+            case "F14" -> Optional.of(new Headline("The copy of " + scene.nodeName()
+                + (finding.severity() == Severity.NOTE ? " may lack" : " lacks") + " part of its metadata log.",
+                FindingWords.found(finding)));
+            case "C06" -> Optional.of(new Headline("A checkpoint of " + scene.nodeName() + " goes beyond the end of its "
+                + "metadata log.", FindingWords.pointer(finding)));
             default -> Optional.empty();
         };
     }

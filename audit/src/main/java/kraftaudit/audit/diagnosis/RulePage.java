@@ -35,7 +35,7 @@ public record RulePage(String text) {
 
     /** The first paragraph of "What breaks it", as a reason; empty if the page has none. */
     List<String> causes() {
-        return section("What breaks it").stream().limit(1).map(causes -> "What can cause this: "
+        return section("What breaks it").stream().limit(1).map(causes -> "Possible cause: "
             + FIRST_CAPITAL.matcher(causes).replaceFirst(letter -> letter.group().toLowerCase(Locale.ROOT))).toList();
     }
 

@@ -66,7 +66,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     }
 
     String votersName() {
-        return voters().isEmpty() ? "the controllers" : Names.nodes("controller", voters());
+        return voters().isEmpty() ? "the controllers" : name(voters());
     }
 
     /** The leader of the finding's epoch. */

@@ -18,7 +18,6 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.words.CoverageWords;
-import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.DiskContents;
@@ -63,22 +62,34 @@ public final class Sources {
             missing.add(CoverageWords.holes(coverage.holes()));
         }
         if (!absent.isEmpty()) {
-            missing.add("metadata log of " + Names.nodes("voter", absent));
+            missing.add(logsOf(absent.size()) + nodes.brief(absent));
         }
-        String whose = voters.isEmpty() || absent.size() == voters.size()
-            ? "in " + English.count(analysis.cluster().copies().size(), "copy")
-            : "of " + (voters.size() - absent.size()) + " of " + English.count(voters.size(), "voter");
+        int present = voters.size() - absent.size();
+        String examined = present == 0 ? English.count(analysis.cluster().copies().size(), "copy") + " of the metadata log"
+            : logsOf(present) + share(present, voters.size(), "voter");
         boolean isNew = analysis.last().offset() < 0 && analysis.nodes().stream().noneMatch(NodeCopy::hasFolders)
             && analysis.nodes().stream().map(NodeCopy::id).toList().containsAll(absent);
         Extent extent = coverage.isComplete() && !absent.isEmpty() ? Extent.PARTIAL : coverage.extent();
         return new Examined(clusterId, Source.METADATA_LOG, extent, copied,
-            extent == Extent.NOT_EXAMINED ? "" : "metadata log " + whose, String.join("; ", missing),
-            nodes.quorum().worksWithout(absent) || isNew ? "" : "the log directories of " + Names.nodes("controller", absent));
+            extent == Extent.NOT_EXAMINED ? "" : examined, String.join("; ", missing),
+            nodes.quorum().worksWithout(absent) || isNew ? "" : "the log directories of " + nodes.brief(absent));
+    }
+
+    private static String logsOf(int count) {
+        return count == 1 ? "metadata log of " : "metadata logs of ";
+    }
+
+    /** Such as {@code 1 of 3 voters} or {@code all 3 voters}. */
+    private static String share(int some, int all, String role) {
+        if (some < all) {
+            return some + " of " + English.count(all, role);
+        }
+        return all == 1 ? "the only " + role : all == 2 ? "both " + role + "s" : "all " + English.count(all, role);
     }
 
     private Examined settings() {
         List<String> limits = new ArrayList<>(UnusedSettings.of(analysis));
-        ClusterSettings.of(analysis).doubts().forEach((what, ids) -> limits.add(what + " (" + Names.nodes("node", ids) + ")"));
+        ClusterSettings.of(analysis).doubts().forEach((what, ids) -> limits.add(what + " (" + nodes.brief(ids) + ")"));
         boolean allFiles = nodes.all().stream().map(analysis.settings()::get)
             .allMatch(settings -> settings != null && settings.form() != ServerSettings.Form.TEXT_LOG);
         return ofNodes(Source.SETTINGS, nodes.all(), "node", List.copyOf(analysis.settings().keySet()), limits,
@@ -117,13 +128,13 @@ public final class Sources {
         List<Integer> partly = analysis.replicas().nodes().stream().filter(Sources::lacksLogDirectory).map(BrokerCopy::id)
             .toList();
         if (!partly.isEmpty()) {
-            limits.add("some log directories of " + Names.nodes("broker", partly));
+            limits.add("some log directories of " + nodes.brief(partly));
         }
         if (!listed.isEmpty()) {
-            limits.add("segments on " + Names.nodes("broker", listed) + ", which were only listed");
+            limits.add("contents of the segments on " + nodes.brief(listed) + " (the copy only lists the files)");
         }
         if (!excerpts.isEmpty()) {
-            limits.add("folders that the copy of " + Names.nodes("broker", excerpts) + " leaves out");
+            limits.add("folders that the copy of " + nodes.brief(excerpts) + " leaves out");
         }
         return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", copies.stream().map(NodeCopy::id).toList(), limits,
             nodes.brokers().isEmpty() ? "" : "the brokers' whole log directories");
@@ -152,10 +163,10 @@ public final class Sources {
         List<Integer> absent = all.stream().filter(id -> !here.contains(id)).toList();
         List<String> missing = new ArrayList<>(limits);
         if (!absent.isEmpty()) {
-            missing.add(source.words() + " of " + Names.nodes(role, absent));
+            missing.add(source.words() + " of " + nodes.brief(absent));
         }
         return new Examined(clusterId, source, missing.isEmpty() ? Extent.COMPLETE : Extent.PARTIAL, here,
-            source.words() + " of " + here.size() + " of " + English.count(here.size() + absent.size(), role),
+            source.words() + " of " + share(here.size(), here.size() + absent.size(), role),
             String.join("; ", missing), missing.isEmpty() ? "" : toAdd);
     }
 

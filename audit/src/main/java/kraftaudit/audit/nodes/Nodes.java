@@ -32,6 +32,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
 
     private static final String NODE = "node";
     private static final int MOST_LISTED = 8;
+    private static final int MOST_IN_BRIEF = 5;
 
     /** Worked out once for each analysis. */
     public static Nodes of(Analysis analysis) {
@@ -95,6 +96,15 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
             .collect(Collectors.groupingBy(this::role, LinkedHashMap::new, Collectors.toList()));
         return byRole.containsKey(NODE) ? name(NODE, ids) : byRole.entrySet().stream()
             .map(same -> name(same.getKey(), same.getValue())).collect(Collectors.joining(" and "));
+    }
+
+    /** The same in a few words: of many nodes, only the number is given. */
+    public String brief(List<Integer> ids) {
+        if (ids.size() <= MOST_IN_BRIEF) {
+            return name(ids);
+        }
+        List<String> roles = ids.stream().map(this::role).distinct().toList();
+        return English.count(ids.size(), roles.size() == 1 ? roles.get(0) : NODE);
     }
 
     private String role(int id) {

@@ -21,6 +21,8 @@ import kraftaudit.replay.state.Entity;
 
 /** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
 public final class RepairActions {
+    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. That audit needs ";
+
     private final Analysis analysis;
     private final RestartModel model;
     private final ClusterAtEnd cluster;
@@ -62,8 +64,8 @@ public final class RepairActions {
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
-        text += " Of these messages, only those with the status SAVED in offsets.csv disappear from their topics. "
-            + "You can produce those again after the start.";
+        text += " Only the messages that offsets.csv marks as SAVED will disappear from their topics. "
+            + "You can produce them again after the start.";
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
     }
@@ -73,10 +75,9 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Let Kafka elect only complete replicas as leaders for "
-                + Names.count(repair.batch().elections().size(), "partition")
-                + ". The script adds one batch to the metadata log, and switches unclean leader election off for "
-                + (repair.batch().topics().size() == 1 ? "the topic." : "those topics.");
+            : "Repair the metadata log, so that Kafka elects only complete replicas as leaders. The script adds one batch for "
+                + Names.count(repair.batch().elections().size(), "partition") + ", and turns off unclean leader election for "
+                + (repair.batch().topics().size() == 1 ? "that topic." : "those topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
             "Block Kafka from starting until the repair is in place."
@@ -85,7 +86,7 @@ public final class RepairActions {
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)
                 .after(rescues.stream().filter(task -> task.done().orElseThrow().node() == id).toList())).toList()));
-        actions.add(Action.of(Type.START, cluster.down(), "Kafka copies the missing messages itself."));
+        actions.add(Action.of(Type.START, cluster.down(), "The incomplete replicas then fetch their missing messages."));
     }
 
     private void afterwards(Repair repair) {
@@ -102,8 +103,8 @@ public final class RepairActions {
             .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic()).distinct().toList();
         if (!topics.isEmpty()) {
             actions.add(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, allow unclean leader election again for "
-                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. The command needs the variables "
-                + "KAFKA and BROKER.")
+                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. For this command, set KAFKA to the "
+                + "folder where Kafka is installed, and BROKER to a broker's host:port.")
                 .with(new Task(topics.stream().map(this::allowUncleanAgain).toList())));
         }
     }
@@ -120,8 +121,8 @@ public final class RepairActions {
         String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
         switch (hold.obstacle()) {
             case LOGS_UNKNOWN -> {
-                keepStopped(hold, "you have repeated the audit with the partition logs of " + who + ". A crash can cut a log "
-                    + "short or leave gaps in it, and Kafka elects a leader without comparing the replicas.");
+                keepStopped(hold, UNTIL_SAFE + "the partition logs of " + who + ", because a crash can damage a log, and Kafka "
+                    + "elects a leader without comparing the replicas.");
                 askForLogs(hold.nodes());
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
@@ -129,14 +130,15 @@ public final class RepairActions {
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as it has one, a replica "
                 + "that lacks messages can be elected.");
             case NO_MAJORITY -> {
-                keepStopped(hold, "you have repeated the audit with a sound metadata log of " + who + ". A quorum needs a "
+                keepStopped(hold, UNTIL_SAFE + "an intact metadata log from " + who + ", because the quorum only works with a "
                     + "majority of the voters.");
-                recover("If a majority of the voters has no sound metadata log, recover the quorum. That includes the repair.");
+                recover("If a majority of the voters have no intact metadata log, recover the quorum. The recovery also repairs "
+                    + "the partitions.");
             }
             case METADATA_BEHIND -> {
                 keepStopped(hold, "the quorum is recovered: " + who + Names.verb(hold.nodes().size(), "has", "have")
                     + " seen changes that the metadata log no longer has.");
-                recover("Recover the quorum. That includes the repair.");
+                recover("Recover the quorum. The recovery also repairs the partitions.");
             }
             default -> throw new IllegalArgumentException(hold.obstacle().name());
         }
@@ -178,11 +180,12 @@ public final class RepairActions {
         String collect = Action.PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
         if (!listed.get(true).isEmpty()) {
             actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the files again with this command, which verifies "
-                + "where each log ends. The shell script notes only the lengths of files, and those prove nothing after a crash.")
+                + "where each log ends. The shell script records only file sizes, which prove nothing after a crash.")
                 .run(collect));
         }
         if (!listed.get(false).isEmpty()) {
-            actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories, or run the command below. If "
+            actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories for that audit, by hand or "
+                + "with the command below. If "
                 + "the disks are gone for good, copy the new, empty directories and server.properties instead. The plan then "
                 + "gives up the messages that were only on those disks.").run(collect));
         }

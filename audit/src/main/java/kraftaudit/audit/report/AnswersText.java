@@ -57,7 +57,7 @@ public final class AnswersText {
             + English.list(notes.stream().map(Finding::ruleId).distinct().toList()) + "), ";
         page.blank().line(0, 2, "--details shows " + noted + "the proofs, every rule and the files.");
         if (hadIncident(answers)) {
-            page.command(0, "The course of each incident: " + MORE.line(paths));
+            page.command(0, "Each incident step by step: " + MORE.line(paths));
         }
         return page.toString();
     }
@@ -100,7 +100,7 @@ public final class AnswersText {
         }
         findings(page, "Findings about the capture", answers.shared());
         if (hadIncident(answers)) {
-            page.blank().command(0, "The course of each incident: " + MORE.line(paths));
+            page.blank().command(0, "Each incident step by step: " + MORE.line(paths));
         }
     }
 

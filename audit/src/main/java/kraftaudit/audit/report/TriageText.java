@@ -113,8 +113,8 @@ public final class TriageText {
         Map<Urgency, Long> folded = others.stream().skip(shown.size())
             .collect(Collectors.groupingBy(Diagnosis::urgency, TreeMap::new, Collectors.counting()));
         if (!folded.isEmpty()) {
-            page.line(2, 4, "and " + English.and(folded.entrySet().stream()
-                .map(same -> same.getValue() + " more " + same.getKey().label()).toList()) + ", which audit --details lists");
+            page.line(2, 4, "`kraft-audit audit --details` also lists " + English.and(folded.entrySet().stream()
+                .map(same -> same.getValue() + " more marked " + same.getKey().label()).toList()) + ".");
         }
     }
 

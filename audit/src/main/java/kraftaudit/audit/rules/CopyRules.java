@@ -27,6 +27,7 @@ import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
@@ -159,7 +160,7 @@ final class CopyRules {
         for (CaptureHistory cluster : input.clusters()) {
             within(cluster, input, verdict);
             for (CaptureHistory other : input.clusters()) {
-                Reformatted.of(cluster, other).ifPresent(pair -> formattedAnew(pair, verdict));
+                Reformatted.of(cluster, other).ifPresent(pair -> formattedAnew(pair, Nodes.of(input.analysis(other)), verdict));
             }
         }
         verdict.otherwise("no copies of observers and of voters are here");
@@ -200,7 +201,7 @@ final class CopyRules {
         }
     }
 
-    private static void formattedAnew(Reformatted pair, Verdict verdict) {
+    private static void formattedAnew(Reformatted pair, Nodes nodes, Verdict verdict) {
         List<CopyHistory> gone = pair.controllers();
         CopyHistory observer = pair.holder();
         Copies.Tip best = Copies.tip(observer);
@@ -212,7 +213,7 @@ final class CopyRules {
             "they lost their log and began another history: observer " + observer.id().name() + " holds epoch " + best.epoch()
             + ", end offset " + best.endOffset()
             + ", they have epoch " + Math.max(0, begun.epoch()) + ", end offset " + begun.endOffset(),
-            List.of(LostBranches.twoHistories(pair.advice(), gone, observer.id().name())));
+            List.of(LostBranches.twoHistories(pair.advice(nodes::name), gone, observer.id().name())));
     }
 
     // ---- R08 ----

@@ -66,8 +66,8 @@ final class LostBranches {
     /** The commands come in the order main branch, other branch. */
     private static Action choose(Analysis analysis, Branch other, String words) {
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each of these commands lists what its choice loses, and "
-            + "its plan saves the messages of lost topics.");
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each command shows what that choice would lose, and "
+            + "how to save the messages of lost topics.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
             String copy = Stream.concat(side.holders().stream(), side.copies().stream()).findFirst().orElse("COPY");
             recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
@@ -140,7 +140,7 @@ final class LostBranches {
         String writer = change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader";
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, LastChange.lost(history, change))
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
-            .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + ". It is still on "
+            .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + ". The record stays in "
                 + English.and(change.holders()) + " until a restart truncates it, so never recover from "
                 + (change.holders().size() == 1 ? "that copy." : "those copies."));
         return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, howToRepeat(change)));
@@ -160,7 +160,8 @@ final class LostBranches {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("Raft compares only offsets and epochs. As soon as those happen to match, a node follows the new quorum and "
+            .because("Kafka compares metadata logs only by offset and epoch. As soon as the new log happens to match the old "
+                + "one in both, a node follows the new quorum and "
                 + "loses its old metadata.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the copy of " + oldCopy + "."))

@@ -16,7 +16,6 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Unread;
@@ -43,6 +42,7 @@ import kraftaudit.replay.copy.VoterSet;
 public final class MissingFiles {
     /** Number of files named in a finding. The others are only counted. */
     private static final int NAMED = 3;
+    private static final String READABLE = "a file or folder that can be read";
 
     private MissingFiles() {
     }
@@ -55,16 +55,16 @@ public final class MissingFiles {
             for (FormattedIds.Node node : FormattedIds.nodes(cluster)) {
                 for (DirectoryScan.Failure failure : node.scan().unread()) {
                     if (reported.add(failure.file())) {
-                        verdict.broken(Where.file(node.id().name(), failure.file()), failure.file().ownName(), "",
-                            failure.file().kind() == FileKind.SYMBOLIC_LINK ? failure.reason()
-                            : SharedWords.NOT_READ + failure.reason());
+                        verdict.broken(Where.file(node.id().name(), failure.file()), failure.file().ownName(),
+                            expected(failure.file()), failure.reason());
                     }
                 }
                 node.scan().notCopied().forEach(name -> verdict.broken(Where.copy(node.id().name()), name, "",
                     "the node had it, but it is missing or incomplete in the archive of collect"));
                 verdict.examined(node.scan().directory().files().size());
                 node.scan().directory().files().stream().filter(file -> file.kind() == FileKind.UNREADABLE && reported.add(file))
-                    .forEach(file -> verdict.broken(NOTE, Where.file(node.id().name(), file), file.ownName(), "", notRead(file)));
+                    .forEach(file -> verdict.broken(NOTE, Where.file(node.id().name(), file), file.ownName(), READABLE,
+                        notRead(file)));
             }
         }
         input.files().changed().forEach((file, how) ->
@@ -76,7 +76,8 @@ public final class MissingFiles {
             verdict.examined();
             if (file.kind() == FileKind.UNREADABLE) {
                 // Such a folder can contain a whole copy, unless it is the one that file systems create for themselves.
-                verdict.broken(file.ownName().equals("lost+found") ? NOTE : IRREGULAR, Where.file("", file), file.name(), "",
+                verdict.broken(file.ownName().equals("lost+found") ? NOTE : IRREGULAR, Where.file("", file), file.name(),
+                    READABLE,
                     notRead(file));
             } else if (file.isEmptyFolder() && !file.name().contains("/")) {
                 verdict.broken(inPlaceOfCopy, Where.file("", file), file.name(), "a log directory",
@@ -89,7 +90,11 @@ public final class MissingFiles {
 
     private static String notRead(CapturedFile file) {
         return file.kind() == FileKind.SYMBOLIC_LINK ? file.kind().description()
-            : "could not be read" + (file.note().isEmpty() ? "" : ": " + file.note());
+            : file.note().isEmpty() ? "could not be read" : file.note();
+    }
+
+    private static String expected(CapturedFile unread) {
+        return unread.kind() == FileKind.SYMBOLIC_LINK ? "" : READABLE;
     }
 
     /** The copy to which a file belongs; empty if it belongs to none. */

@@ -87,7 +87,7 @@ final class UncleanElections {
     private String which(List<Episode> elections) {
         List<String> partitions = partitions(elections);
         return partitions.size() == 1 ? "partition " + partitions.get(0) : Names.count(partitions.size(), "partition")
-            + " (" + Names.topics(Reach.of(elections, incident.until())) + ")";
+            + " of " + Names.topics(Reach.of(elections, incident.until()));
     }
 
     private static String unclean(List<Episode> elections) {

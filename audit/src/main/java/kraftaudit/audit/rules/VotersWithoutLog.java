@@ -40,12 +40,13 @@ final class VotersWithoutLog {
     private static Assessment majorityLost(Analysis analysis, QuorumAtEnd quorum, List<Integer> empty) {
         return Assessment.of(Urgency.ACT_NOW, VotersWithoutLog.class, "Do not start any node: " + lack(analysis, empty)
             + ", so the quorum has lost its majority.").as(Assessment.Role.CAUSE_OF_ALL).about(empty)
-            .because("Voters with empty logs can elect a leader that knows no topic. The brokers would then give up their "
-                + "partition folders.")
+            .because("Voters with empty logs can elect a leader that has no record of any topic. The brokers would then abandon "
+                + "their partition folders.")
             .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and do not format any node."))
-            .needs(Action.of(Action.Type.CHECK, empty, "Look for __cluster_metadata-0, also in metadata.log.dir. If it is there "
-                + "and only the copy lacks it, copy it and repeat the audit."))
-            .needs(RepairActions.recovery(analysis, quorum.voters(), "If it is gone, recover the quorum from the other copies."));
+            .needs(Action.of(Action.Type.CHECK, empty, "Look for the folder __cluster_metadata-0 in log.dirs and in "
+                + "metadata.log.dir. If you find it, add it to the copies and repeat the audit."))
+            .needs(RepairActions.recovery(analysis, quorum.voters(), "If that folder is gone, recover the quorum from the "
+                + "other copies."));
     }
 
     /** A leader that the other voters elect without it has every committed record. */
@@ -62,14 +63,16 @@ final class VotersWithoutLog {
 
     /** A dynamic quorum knows a voter by its directory id, and takes a node with a new disk for an observer. */
     private static Optional<Action> replaceVoter(Analysis analysis, int node) {
+        String name = Nodes.of(analysis).name(List.of(node));
         List<DirectoryId> disks = analysis.nodes().stream().filter(copy -> copy.id() == node).flatMap(copy -> copy.disks()
             .stream())
             .flatMap(disk -> disk.id().stream()).toList();
         return analysis.cluster().main().flatMap(main -> main.state().voters().at(main.held().endOffset()).value()).stream()
             .flatMap(set -> set.voters().stream())
             .filter(voter -> voter.id() == node && !voter.directoryId().isReserved() && !disks.contains(voter.directoryId()))
-            .findFirst().map(voter -> Action.of(Action.Type.ADMINISTER, "Remove voter " + node + " with its old directory id "
+            .findFirst().map(voter -> Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from "
+                + "the voters "
                 + "(kafka-metadata-quorum.sh remove-controller --controller-id " + node + " --controller-directory-id="
-                + voter.directoryId() + "), then run add-controller on node " + node + "."));
+                + voter.directoryId() + "), then run add-controller on " + name + "."));
     }
 }

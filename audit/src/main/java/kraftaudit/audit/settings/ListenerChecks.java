@@ -107,7 +107,7 @@ final class ListenerChecks {
         }
         if (values.isBroker()) {
             require(Listener.names(ofBroker(values)).contains(name), BETWEEN_BROKERS,
-                is + ", but it advertises no listener of that name");
+                is + ", but no advertised listener has that name");
         }
         require(!named || !values.isSet(BROKER_PROTOCOL), BROKER_PROTOCOL,
             "it sets both " + BETWEEN_BROKERS + " and " + BROKER_PROTOCOL);

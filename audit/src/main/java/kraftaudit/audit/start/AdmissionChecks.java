@@ -105,8 +105,8 @@ final class AdmissionChecks {
         int level = levels.getOrDefault(LogState.METADATA_VERSION, FIRST_WITH_DIRECTORIES);
         if (settings.given().list("log.dirs").stream().distinct().count() > 1 && level < FIRST_WITH_DIRECTORIES
             && settings.releases().certainly(Behaviour.CHECKS_LEVEL_FOR_JBOD)) {
-            found.add(Problem.of(RULE, Effect.NOTE, node, "it has several log directories, which metadata.version "
-                + MetadataVersions.shown(level) + " does not support: it starts, but logs a metadata fault",
+            found.add(Problem.of(RULE, Effect.NOTE, node, Clause.it("has several log directories, which metadata.version "
+                + MetadataVersions.shown(level) + " does not support: it starts, but logs a metadata fault"),
                 Action.of(Type.FOLLOW_UP, "Raise metadata.version to 3.7 or above with kafka-features.sh.")));
         }
     }
@@ -123,9 +123,10 @@ final class AdmissionChecks {
                 .anyMatch(partition -> partition.partitionState().replicas().has(node.id()))).toList();
         if (!tiered.isEmpty()) {
             String topics = Problem.some(tiered.stream().map(Entity::name));
-            found.add(Problem.of(RULE, Effect.AT_RISK, node, "it has replicas of " + topics
+            found.add(Problem.of(RULE, Effect.AT_RISK, node, Clause.it("has replicas of " + topics
                 + " with remote.storage.enable, but " + TIERING + " is off, so it cannot serve what is in remote storage, and "
-                + "can refuse to start", Action.of(Type.CHANGE_SETTING, "Give it the settings for tiered storage that the topics "
+                + "can refuse to start"), Action.of(Type.CHANGE_SETTING, "Give it the settings for tiered storage that "
+                + "the topics "
                     + "were created with, including " + TIERING + "=true.")));
         }
     }

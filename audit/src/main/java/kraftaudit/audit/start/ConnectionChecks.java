@@ -70,26 +70,26 @@ final class ConnectionChecks {
         return node.given().isBroker() ? Effect.REFUSES : Effect.BROKEN;
     }
 
-    private void add(NodeSettings node, String what, String fix) {
+    private void add(NodeSettings node, Clause what, String fix) {
         add(Effect.BROKEN, node, what, fix);
     }
 
     /** What still works on a running node is left from the settings with which it was started. */
-    private void add(Effect atStart, NodeSettings node, String what, String fix) {
+    private void add(Effect atStart, NodeSettings node, Clause what, String fix) {
         boolean runs = SettingsChecks.seemsToRun(analysis, node.id());
         found.add(problem(runs ? Effect.AT_RISK : atStart, node, what, fix));
     }
 
-    private Problem problem(Effect effect, NodeSettings node, String what, String fix) {
+    private Problem problem(Effect effect, NodeSettings node, Clause what, String fix) {
         Action change = Action.of(Type.CHANGE_SETTING, List.of(node.id()), fix);
         return analysis.replicas().node(node.id()).map(copy -> Problem.of(RULE, effect, copy, what, change))
-            .orElse(Problem.ofNodes(RULE, effect, List.of(node.id()), Problem.about("node " + node.id(), what), change));
+            .orElse(Problem.ofNodes(RULE, effect, List.of(node.id()), what.naming("node " + node.id()), change));
     }
 
     /** A quorum that has a leader can go on with such settings. Each controller gets the same sentence, which is shown once. */
     private void addOfQuorum(NodeSettings node, String what, String fix) {
         boolean leaderless = quorum.hasNoLeader() || analysis.last().offset() < 0;
-        found.add(problem(leaderless ? withoutController(node) : Effect.AT_RISK, node, what, fix)
+        found.add(problem(leaderless ? withoutController(node) : Effect.AT_RISK, node, Clause.ofCluster(what), fix)
             .assessed(one -> one.saying(IncidentWords.sentence(what)).about(quorum.voters())));
     }
 
@@ -106,7 +106,7 @@ final class ConnectionChecks {
         Optional<String> mechanism = node.text(CONTROLLER_MECHANISM).filter(any -> usesSasl(protocol));
         if (node.given().isController() && quorum.voters().size() > 1 && mechanism.orElse("").startsWith("SCRAM")) {
             addOfQuorum(node, "the controllers cannot elect a leader, because they log in to each other with " + mechanism.get()
-                + ", and cannot read those credentials without a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
+                + ", and can only read those credentials once there is a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
                 + "controller listener of all nodes (" + CONTROLLER_MECHANISM + "), and restart.");
             return;
         }
@@ -119,14 +119,16 @@ final class ConnectionChecks {
                 continue;
             }
             if (!offered.contains(protocol.get())) {
-                add(alone, node, "it connects to the controllers with " + protocol.get() + ", but controller " + controller.id()
-                    + " listens with " + English.and(offered), "Give the controller listener the same protocol on all nodes in "
+                add(alone, node, Clause.it("connects to the controllers with " + protocol.get() + ", but controller "
+                    + controller.id()
+                    + " listens with " + English.and(offered)), "Give the controller listener the same protocol on all nodes in "
                     + "listener.security.protocol.map, and restart.");
                 return;
             }
             if (mechanism.isPresent() && listeners.stream().allMatch(name -> lacks(controller, name, mechanism.get()))) {
-                add(alone, node, "it logs in to the controllers with " + mechanism.get() + ", which controller " + controller.id()
-                    + " has not enabled", "Set " + CONTROLLER_MECHANISM + " to one of the controllers' sasl.enabled.mechanisms, "
+                add(alone, node, Clause.it("logs in to the controllers with " + mechanism.get() + ", which controller "
+                    + controller.id()
+                    + " has not enabled"), "Set " + CONTROLLER_MECHANISM + " to one of the controllers' sasl.enabled.mechanisms, "
                     + "and restart.");
                 return;
             }
@@ -167,18 +169,21 @@ final class ConnectionChecks {
             }
             String peer = "broker " + other.id();
             if (other.advertisedNames().filter(names -> !names.contains(name)).isPresent()) {
-                add(node, "it talks to other brokers on the listener " + name + ", which " + peer + " does not advertise", same);
+                add(node, Clause.it("talks to other brokers on the listener " + name + ", which " + peer + " does not "
+                    + "advertise"), same);
                 return;
             } else if (address.isPresent() && other.address(name).equals(address)) {
-                add(node, "it advertises " + address.get() + " to other brokers, and so does " + peer, "Give each broker its own "
+                add(node, Clause.it("advertises " + address.get() + " to other brokers, and so does " + peer), "Give each "
+                    + "broker its own "
                     + "address in advertised.listeners, one that the other brokers can reach, and restart.");
                 return;
             } else if (protocol.isPresent() && other.protocol(name).isPresent() && !other.protocol(name).equals(protocol)) {
-                add(node, "its listener " + name + " uses " + protocol.get() + ", but that of " + peer + " uses "
-                    + other.protocol(name).orElseThrow(), same);
+                add(node, Clause.its("listener " + name + " uses " + protocol.get() + ", but that of " + peer + " uses "
+                    + other.protocol(name).orElseThrow()), same);
                 return;
             } else if (mechanism.isPresent() && lacks(other, name, mechanism.get())) {
-                add(node, "it logs in to other brokers with " + mechanism.get() + ", which " + peer + " has not enabled", same);
+                add(node, Clause.it("logs in to other brokers with " + mechanism.get() + ", which " + peer + " has "
+                    + "not enabled"), same);
                 return;
             }
         }
@@ -215,7 +220,7 @@ final class ConnectionChecks {
         Optional<String> removed = removal.map(change -> "the credential of user " + change.entity().name() + " was removed at "
             + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")");
         String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
-            + "=[password=...], through a listener that needs no such login. If there is none, add one temporarily."
+            + "=[password=...]. For that, connect to a listener that needs no SCRAM login, or add one temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
         List<String> later = removed.stream().map(IncidentWords::sentence)
             .map(sentence -> sentence + " Connections that were already open keep working until they are closed.").toList();
@@ -279,8 +284,9 @@ final class ConnectionChecks {
         List<String> joined = superUsers(node).stream().flatMap(Set::stream).filter(ConnectionChecks::joinsTwo).toList();
         String separate = "Separate the principals in super.users with semicolons, and restart.";
         if (!joined.isEmpty()) {
-            found.add(problem(Effect.AT_RISK, node, "super.users has a comma between two principals, so Kafka takes them for one "
-                + "name and neither is a super user", separate));
+            found.add(problem(Effect.AT_RISK, node, Clause.onNode("super.users has a comma between two principals, so Kafka "
+                + "takes them for one "
+                + "name and neither is a super user"), separate));
         }
         if (!node.given().isController() || !lacksNodes(node)) {
             return;
@@ -295,14 +301,16 @@ final class ConnectionChecks {
             fix = separate;
         }
         if (quorum.voters().size() > 1 && othersElect()) {
-            found.add(problem(Effect.AT_RISK, node, "it cannot vote once all controllers have stopped, because " + who + " not "
-                + "in its super.users", fix));
+            found.add(problem(Effect.AT_RISK, node, Clause.it("cannot vote once all controllers have stopped, because " + who
+                + " not "
+                + "in its super.users"), fix));
         } else if (quorum.voters().size() > 1) {
-            addOfQuorum(node, "the controllers cannot elect a leader once all have stopped, because " + who + " not in "
+            addOfQuorum(node, "the controllers cannot elect a leader once they have all stopped, because " + who + " not in "
                 + "super.users. Until a controller has read the ACLs, it accepts only super users", fix);
         } else if (isDenied(node, anonymous)) {
-            add(withoutController(node), node, "no broker can register, because " + who + " not in super.users, and no ACL "
-                + "allows ClusterAction", fix);
+            add(withoutController(node), node, Clause.ofCluster("no broker can register, because " + who + " not in "
+                + "super.users, and no ACL "
+                + "allows ClusterAction"), fix);
         }
     }
 

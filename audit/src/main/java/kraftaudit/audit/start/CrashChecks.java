@@ -116,20 +116,21 @@ final class CrashChecks {
         List<Integer> unsure = down.stream().filter(id -> !known.contains(id)).toList();
         boolean onlyUncopied = unsure.stream().allMatch(id -> analysis.replicas().node(id).isEmpty());
         boolean waiting = down.stream().anyMatch(id -> nodes.liveness(id) == Liveness.WAITING);
-        String order = "Do not start " + nodes.name(down) + " yet.";
+        String order = "Do not start " + nodes.name(down) + " yet";
         String condition = "";
         if (waiting) {
-            order = "Do not let the quorum form yet.";
+            order = "Do not let the quorum form yet";
         } else if (!unsure.isEmpty() && !known.isEmpty() && onlyUncopied) {
             order = "Do not start " + nodes.name(known) + " yet, nor " + nodes.name(unsure)
-                + (unsure.size() == 1 ? " if it is down." : " if they are down.");
+                + (unsure.size() == 1 ? " if it is down" : " if they are down");
         } else if (!unsure.isEmpty()) {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
-                + " yet.";
-            condition = "You do not need this plan if they were all running when you copied them. If only some were down, "
-                + "repeat the audit and list those in --stopped=IDS.";
+                + " yet";
+            condition = down.size() == 1 ? "You do not need this plan if it was running when you copied it."
+                : "You do not need this plan if they were all running when you copied them. If only some were down, repeat the "
+                    + "audit and list those in --stopped=IDS.";
         }
-        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + " " + danger).about(down).affecting(partitions(losses))
+        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
             .needs(Action.of(Type.KEEP_DOWN, down, condition));
     }
@@ -138,15 +139,15 @@ final class CrashChecks {
         List<Loss> losses = Stream.concat(stakes.avoidable().stream(), stakes.unavoidable().stream()).toList();
         List<String> places = stakes.avoidable().stream().flatMap(loss -> served(loss, loss.leader()).stream())
             .map(Replica::place).distinct().toList();
-        Assessment diagnosis = doNotStart(losses, "A start can destroy acknowledged messages in "
+        Assessment diagnosis = doNotStart(losses, "a start can destroy acknowledged messages in "
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
-            .because("Kafka can elect a leader that lacks messages, and the other replicas would then discard their copies of "
-                + "those messages. For example, " + example() + ".");
+            .because("Kafka may elect a leader that lacks some messages, and the other replicas would then discard those "
+                + "messages too. For example, " + example() + ".");
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages can only be saved to files, because no complete "
-            + "replica has them: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages are on no complete replica, so they can only be "
+            + "saved to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -198,7 +199,7 @@ final class CrashChecks {
         } else if (committedBeyond(worst) == 0) {
             return worst.partition() + " is shorter" + onLeader + " than on " + nodes.name(List.of(worst.broker()));
         }
-        return worst.partition() + " ends at offset " + leader.get().log().end() + onLeader + ", but was committed up to "
+        return worst.partition() + " ends at offset " + leader.get().log().end() + onLeader + ", but was committed up to offset "
             + served(worst, worst.broker()).orElseThrow().committedEnd();
     }
 
@@ -210,14 +211,14 @@ final class CrashChecks {
         }
         List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
-        Assessment assessment = doNotStart(losses, "The copies do not show whether a start is safe for "
+        Assessment assessment = doNotStart(losses, "the copies do not show whether a start is safe for "
             + Names.count(partitions(losses).size(), "partition") + ".")
-            .because("Kafka can elect a leader that has lost messages, "
+            .because("Kafka may elect a leader that has lost messages, "
             + "and the copies do not show where the logs end on " + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
         return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
             "it can become the leader of " + Names.some(partitions(losses).stream()) + ", and the copies do not show where the "
-                + "logs end on " + Names.nodes("broker", unseen), List.of(), Optional.of(assessment)));
+                + "logs end on " + nodes.name(unseen), List.of(), Optional.of(assessment)));
     }
 
     /** A crash can erase its own signs, and the files then look like those of running nodes. */
@@ -237,7 +238,8 @@ final class CrashChecks {
         String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, a start can destroy "
             + "acknowledged messages in " + Names.count(partitions.size(), "partition");
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class, IncidentWords.sentence(what)).about(unsure)
-            .because("Their replicas end at different offsets. That is normal in copies of running nodes, and nothing in these "
+            .because("The replicas of a partition end at different offsets. That is normal in copies of running nodes, and "
+                + "nothing in these "
                 + "files shows a crash.")
             .needs(Action.of(Type.CHECK, "If the nodes are down, run this command before you start them. Skip this step if "
                 + "they are running.").tool("plan", "--stopped"));

@@ -77,8 +77,8 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
 
     /** A clause. */
     public String words() {
-        return "a second history, that of " + names(second) + ", was joined to the first at offset " + offset + " of "
-            + copy.id().name() + (topics.isEmpty() ? "" : ", and only " + names(first)
+        return "from offset " + offset + " on, the log of " + copy.id().name() + " continues with the new history of "
+            + names(second) + (topics.isEmpty() ? "" : ", and only " + names(first)
                 + Names.verb(first.copies().size(), "still has", "still have") + " the old topics ("
                 + Problem.some(topics.stream()) + ")");
     }

@@ -62,6 +62,10 @@ final class MessageChecks {
     }
 
     private void add(String rule, Effect effect, List<Replica> replicas, String what, Action... fix) {
+        add(rule, effect, replicas, Clause.onNode(what), fix);
+    }
+
+    private void add(String rule, Effect effect, List<Replica> replicas, Clause what, Action... fix) {
         if (!replicas.isEmpty()) {
             found.add(Problem.of(rule, effect, node, what, fix).affecting(replicas));
         }
@@ -116,8 +120,9 @@ final class MessageChecks {
             && rows.outlook(one).replicas().stream().noneMatch(other -> leadsBadly(other) && one.holdsMoreThan(other))
             && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one)));
         boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
-        add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, "its copy holds " + count(cut) + " of " + BrokerRows.names(cut)
-            + " that the leader lacks", Action.of(Type.FOLLOW_UP,
+        add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, Clause.its("copy holds " + count(cut) + " of "
+            + BrokerRows.names(cut)
+            + " that the leader lacks"), Action.of(Type.FOLLOW_UP,
             "Keep this copy: the broker itself may have discarded them already."));
     }
 
@@ -146,7 +151,8 @@ final class MessageChecks {
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
-            : "Give each folder its name back. The script moves the old indexes aside, because they could make retention "
+            : "Give each folder its original name back. The script moves the old indexes aside, because they could make "
+                + "retention "
                 + "delete the messages";
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
         found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
@@ -181,13 +187,14 @@ final class MessageChecks {
                 || cut.from() == one.log().start()).isPresent()
             && rows.outlook(one).replicas().stream().noneMatch(MessageChecks::leadsBadly));
         boolean keepsStrays = StrayFolders.of(analysis, node.id()) == StrayFolders.RENAMED;
+        String places = Problem.some(aside.stream().map(Replica::place));
         String deleted = keepsStrays ? "" : ", and may delete one that the metadata does not assign to the broker";
         add("N06", aside.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted()) ? Effect.LOST : Effect.AT_RISK,
-            aside, "it still has " + count(aside) + " of " + BrokerRows.names(aside) + " that the leader lacks, in "
-                + Problem.some(aside.stream().map(Replica::place)),
-                Action.of(Type.CHECK, "Copy these folders out of the log directory, and do not rename them back: Kafka would "
-                + "truncate them. Kafka also deletes any folder named *-delete" + deleted + ". kafka-dump-log.sh "
-                + "--print-data-log reads the messages."));
+            aside, Clause.it("still has " + count(aside) + " of " + BrokerRows.names(aside) + " that the leader lacks, in "
+                + places),
+            Action.of(Type.CHECK, "Copy " + places + " to a place outside the log directory. Kafka deletes any folder "
+                + "named *-delete" + deleted + ". Do not rename a folder back, because Kafka would truncate it. You can read "
+                + "the messages with kafka-dump-log.sh --print-data-log."));
     }
 
     private void expires() {

@@ -28,7 +28,7 @@ final class MetadataChecks {
             + "messages, so keep them all, including those named *-stray."),
         Action.of(Type.CHECK, "Look for the old __cluster_metadata-0 on every node and in backups. With it, "
             + "`kraft-audit recover --plan` shows how to bring the topics back."),
-        Action.of(Type.CHECK, "If there is no old log, and only then, move the folders of these topics out of the log "
+        Action.of(Type.CHECK, "If you find no old log anywhere, move the folders of these topics out of the log "
             + "directories and repeat the audit. "
             + "The topics then cannot come back as they were, but you can read their messages with kafka-dump-log.sh "
             + "--print-data-log and produce them again.")};
@@ -56,12 +56,12 @@ final class MetadataChecks {
         }
         boolean coming = unknown.stream().anyMatch(one -> one.why() == Why.UNKNOWN_TOPIC);
         StrayFolders strays = StrayFolders.of(analysis, node.id());
-        String folders = coming ? "it would " + strays.fateOf(withMessages(unknown))
-            : "it has renamed " + withMessages(unknown) + " to *-stray";
+        Clause folders = Clause.it(coming ? "would " + strays.fateOf(withMessages(unknown))
+            : "has renamed " + withMessages(unknown) + " to *-stray");
         Optional<Origin> birth = analysis.coverage().from().filter(from -> from.offset() == 0 && analysis.migration().isEmpty());
         if (birth.isEmpty() && unknown.size() < held.size()) {
-            return Optional.of(Problem.of("N07", Effect.NOTE, node, folders + ", whose topics may have been deleted before the "
-                + "log begins", Action.of(Type.FOLLOW_UP,
+            return Optional.of(Problem.of("N07", Effect.NOTE, node, folders.plus(", whose topics may have been deleted before "
+                + "the log begins"), Action.of(Type.FOLLOW_UP,
                 "If those topics were deleted, nothing is wrong. " + (coming ? strays : StrayFolders.RENAMED).advice())));
         }
         boolean most = unknown.size() * 2 > held.size();
@@ -77,9 +77,10 @@ final class MetadataChecks {
             .map(Outlook::name).collect(Collectors.toSet());
         boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
         Action[] fix = namesakes ? new Action[] {save(node, unknown, "whose topic ids the metadata does not have")} : KEEP;
-        Problem problem = Problem.of("N07", effect, node, folders + ", because " + cause, fix).affecting(unknown);
+        Problem problem = Problem.of("N07", effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
         String name = Nodes.of(analysis).name(List.of(node.id()));
-        String summary = coming ? "Do not start " + name + ": " + folders + "." : IncidentWords.sentence(name + " has renamed "
+        String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "." : IncidentWords.sentence(name + " "
+            + "has renamed "
             + Names.count(unknown.size(), "partition folder") + " with messages to *-stray");
         String why = IncidentWords.sentence(cause);
         return Optional.of(problem.assessed(one -> one.saying(summary).because(why)));

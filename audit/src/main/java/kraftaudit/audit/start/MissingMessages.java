@@ -166,9 +166,10 @@ final class MissingMessages {
         if (losses == committed || losses == ifCrashed) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
                 + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
-                .needs(Action.of(Action.Type.CHECK, "If a backup or another disk may have the missing messages of "
+                .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
+                    + "missing messages of "
                     + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(), "partition"))
-                    + ", add it to the copies and repeat the audit before the brokers start."));
+                    + ". If so, add it to the copies and repeat the audit."));
         }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");

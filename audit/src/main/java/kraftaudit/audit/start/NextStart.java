@@ -238,7 +238,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
             return "do not start " + node + ": " + problem.what();
         }
         return problem.effect() == Effect.REFUSES ? node + " refuses to start: " + problem.what()
-            : Problem.about(node, problem.what());
+            : problem.clause().naming(node);
     }
 
     /** Whether there are neither partition folders nor anything else to tell. */

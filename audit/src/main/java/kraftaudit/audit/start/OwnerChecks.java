@@ -43,7 +43,7 @@ final class OwnerChecks {
             .run("chown -R " + user + " " + Quote.shell(directory)).run("chmod -R u+rwX " + Quote.shell(directory));
         if (files.runningAs().isPresent()) {
             return Optional.of(Problem.of(RULE, DirectoryFailure.needs(node, disk) ? Effect.REFUSES : Effect.BROKEN, node,
-                "it runs now, but its " + what, repair));
+                Clause.it("runs now, but its " + what), repair));
         } else if (DirectoryFailure.endedWith(analysis, node, "PERMISSION_DENIED")) {
             return Optional.of(Problem.of(RULE, Effect.REFUSES, node, what, repair, Action.start(List.of(node.id()))));
         }

@@ -22,20 +22,31 @@ import kraftaudit.audit.words.Names;
  *
  * @param rule id of the rule that reports it
  * @param node -1 if it is about the cluster
- * @param what a clause
+ * @param clause what is wrong
  * @param fix  its actions, with blocks to paste
  * @param assessment what it adds to the diagnoses and the plan; empty for a note
  */
 @SuppressWarnings("exports")
-public record Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix,
+public record Problem(String rule, Effect effect, int node, Where where, Clause clause, List<Step> fix,
                       Optional<Assessment> assessment) {
     public Problem {
         fix = List.copyOf(fix);
     }
 
+    /** A problem whose words have no pronoun for the node. */
+    public Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix,
+        Optional<Assessment> assessment) {
+        this(rule, effect, node, where, Clause.onNode(what), fix, assessment);
+    }
+
     /** A problem that adds nothing to the plan. */
     public Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix) {
         this(rule, effect, node, where, what, fix, Optional.empty());
+    }
+
+    /** What is wrong, as a clause that does not name the node. */
+    public String what() {
+        return clause.withPronoun();
     }
 
     /** The worst comes first. */
@@ -92,15 +103,19 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
         }
     }
 
-    /** An action without nodes is meant for this node, unless it needs Kafka's tools. */
     static Problem of(String rule, Effect effect, BrokerCopy node, String what, Action... fix) {
+        return of(rule, effect, node, Clause.onNode(what), fix);
+    }
+
+    /** An action without nodes is meant for this node, unless it needs Kafka's tools. */
+    static Problem of(String rule, Effect effect, BrokerCopy node, Clause what, Action... fix) {
         List<Action> actions = Stream.of(fix).map(action -> action.nodes().isEmpty() && action.type() != Action.Type.ADMINISTER
             ? action.on(List.of(node.id())) : action).toList();
         return of(rule, effect, node.id(), Where.copy(node.node().disks().get(0).label()), what, actions);
     }
 
     static Problem ofCluster(String rule, Effect effect, String what, Action... fix) {
-        return of(rule, effect, -1, Where.nowhere(), what, List.of(fix));
+        return of(rule, effect, -1, Where.nowhere(), Clause.ofCluster(what), List.of(fix));
     }
 
     /** A problem of the cluster that the settings of some nodes cause. */
@@ -109,24 +124,24 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
     }
 
     /** Problems of one rule with one urgency are one diagnosis, whichever nodes have them. */
-    private static Problem of(String rule, Effect effect, int node, Where where, String what, List<Action> actions) {
+    private static Problem of(String rule, Effect effect, int node, Where where, Clause what, List<Action> actions) {
         List<Action> before = effect.forbidsStart() ? List.of(Action.keepDown(List.of(node))) : List.of();
         return new Problem(rule, effect, node, where, what, Step.of(actions), effect.urgency()
             .map(urgency -> Assessment.of(urgency, rule + " " + urgency, "").about(List.of(node)).needs(before).needs(actions)));
     }
 
     Problem at(Where other) {
-        return new Problem(rule, effect, node, other, what, fix, assessment);
+        return new Problem(rule, effect, node, other, clause, fix, assessment);
     }
 
     Problem assessed(UnaryOperator<Assessment> more) {
-        return new Problem(rule, effect, node, where, what, fix, assessment.map(more));
+        return new Problem(rule, effect, node, where, clause, fix, assessment.map(more));
     }
 
     /** A refusal by a node that is running, and that can stay so until it is fixed. */
     Problem atNextRestart(Nodes nodes) {
         String summary = IncidentWords.sentence(nodes.name(List.of(node)) + " may still be running, but refuses to start again: "
-            + what);
+            + what());
         return assessed(down -> Assessment.of(Urgency.AT_RISK, rule + " " + Urgency.AT_RISK, summary).about(down.nodes())
             .because("Either these files were changed after its last start, or it runs with other ones.")
             .needs(down.actions()));
@@ -134,20 +149,12 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
 
     /** A note that is still worth a diagnosis, with the action of its fix. */
     Problem pressing(Action action) {
-        return new Problem(rule, effect, node, where, what, fix, of(rule, Effect.AT_RISK, node, where, what, List.of(action))
+        return new Problem(rule, effect, node, where, clause, fix, of(rule, Effect.AT_RISK, node, where, clause, List.of(action))
             .assessment());
     }
 
     Problem affecting(List<Replica> replicas) {
         return assessed(one -> one.affecting(replicas.stream().map(Replica::partition).distinct().toList()));
-    }
-
-    /** Puts the name of a node into a clause about it: in place of a leading pronoun, or else in front. */
-    static String about(String node, String clause) {
-        if (clause.startsWith("it ")) {
-            return node + clause.substring("it".length());
-        }
-        return clause.startsWith("its ") ? node + "'s" + clause.substring("its".length()) : "on " + node + ", " + clause;
     }
 
     /** Such as {@code orders-0, orders-1 and 7 more}. */

@@ -118,8 +118,8 @@ final class QuorumChecks {
         List<Integer> known = staticVoters(analysis);
         Action fix = rightControllers(analysis);
         if (settings.isController() && !known.isEmpty() && !settings.has(VOTERS)) {
-            return Optional.of(Problem.of("N02", Effect.BROKEN, node, "it does not vote, because the quorum is static and "
-                + VOTERS + " is not set", fix));
+            return Optional.of(Problem.of("N02", Effect.BROKEN, node, Clause.it("does not vote, because the quorum is static and "
+                + VOTERS + " is not set"), fix));
         } else if (!configured.isEmpty() && !known.isEmpty() && !configured.equals(known)) {
             return Optional.of(Problem.of("N02", settings.isController() ? Effect.ENDANGERS : Effect.AT_RISK, node, VOTERS
                 + " lists " + Names.nodes("node", configured)
@@ -151,7 +151,7 @@ final class QuorumChecks {
     }
 
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */
-    private static Optional<String> ports(Analysis analysis, ServerSettings settings) {
+    private static Optional<Clause> ports(Analysis analysis, ServerSettings settings) {
         List<String> right = Stream.concat(addresses(analysis).values().stream().flatMap(List::stream),
             analysis.settings().values().stream().filter(ServerSettings::isController)
                 .flatMap(one -> one.list("listeners").stream()
@@ -161,8 +161,12 @@ final class QuorumChecks {
         boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
             right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))
                 && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));
-        return !wrong ? Optional.empty() : Optional.of("it looks for the controllers at " + English.and(asked)
-            + ", but they listen at " + English.and(right));
+        boolean single = asked.size() == 1 && right.size() == 1;
+        return !wrong ? Optional.empty() : Optional.of(Clause.it("looks for the " + (single ? "controller" : "controllers")
+            + " at "
+            + English.and(asked.stream().distinct().toList()) + (single ? ", but the controller listens at " : ", but they "
+            + "listen at ")
+            + English.and(right)));
     }
 
     private static Map<Integer, List<String>> addresses(Analysis analysis) {
@@ -185,7 +189,7 @@ final class QuorumChecks {
         }
         return "Set " + (staticVoters.isEmpty() ? SERVERS : VOTERS) + "=" + Quote.property(ids.stream()
             .map(id -> (staticVoters.isEmpty() ? "" : id + "@") + addresses.get(id).get(0)).collect(Collectors.joining(",")))
-            + " in its settings, in place of any " + (staticVoters.isEmpty() ? VOTERS : SERVERS) + ".";
+            + " in its settings, and remove " + (staticVoters.isEmpty() ? VOTERS : SERVERS) + " if it is there.";
     }
 
     static List<Problem> log(Analysis analysis, BrokerCopy node, CopyHistory copy) {

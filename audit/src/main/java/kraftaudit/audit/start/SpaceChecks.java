@@ -28,10 +28,10 @@ final class SpaceChecks {
     private static final long NO_ROOM_TO_START = 64 << 10;
     private static final long NO_ROOM_TO_WORK = 1 << 20;
     private static final int NEARLY_FULL_PERCENT = 90;
-    private static final String ENLARGE = "Enlarge the volume, or move files that are not Kafka's off it. Do not delete segments "
-        + "by hand, least of all in __cluster_metadata-0.";
+    private static final String ENLARGE = "Enlarge the volume, or move other programs' files off it. Never delete segments by "
+        + "hand, especially in __cluster_metadata-0.";
     private static final Action LOOK = Action.of(Type.FOLLOW_UP, "To keep the disk from filling up, limit the size of the "
-        + "topics at the top of this command's list.")
+        + "largest topics. This command lists them.")
         .tool("disk", "");
 
     private final Analysis analysis;
@@ -131,7 +131,7 @@ final class SpaceChecks {
             usage(disk).filter(directory -> directory.complete() && !directory.rows().isEmpty()).ifPresent(directory -> {
                 DiskUsage.Row largest = directory.rows().get(0);
                 String part = largest.topic()
-                    .map(topic -> ", of which topic " + topic + " takes up " + Names.bytes(largest.bytes())).orElse("");
+                    .map(topic -> ", and its largest topic is " + topic + " (" + Names.bytes(largest.bytes()) + ")").orElse("");
                 sentences.add(directory.path().orElse(disk.label()) + " holds " + Names.bytes(directory.bytes()) + part + ".");
             });
         }

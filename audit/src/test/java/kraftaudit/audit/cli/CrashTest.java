@@ -28,7 +28,7 @@ class CrashTest {
     void aLogThatEndsBelowItsHighWatermarkGetsNoAllClear(String capture) {
         Ran ran = Ran.run("audit", Captures.folder(capture).toString());
         assertEquals(1, ran.code());
-        assertTrue(ran.flat().startsWith("ACT NOW") && ran.flat().contains("A start can destroy acknowledged messages"),
+        assertTrue(ran.flat().startsWith("ACT NOW") && ran.flat().contains("a start can destroy acknowledged messages"),
             ran.out());
     }
 
@@ -37,9 +37,9 @@ class CrashTest {
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka can elect a leader that lacks")
-            && said.contains("ends at offset 20 on broker 11, but was committed up to 30"), said);
-        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, or run "
-            + "the command below");
+            && said.contains("ends at offset 20 on broker 11, but was committed up to offset 30"), said);
+        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories for that "
+            + "audit, by hand or with the command below");
         assertFalse(said.contains("Start broker"), said);
     }
 
@@ -54,7 +54,8 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Let Kafka elect only complete replicas as leaders for 14 partitions", "Start nodes 1, 2 and 3, in any order");
+            "Repair the metadata log, so that Kafka elects only complete replicas as leaders. The script adds one batch for 14 "
+                + "partitions", "Start nodes 1, 2 and 3, in any order");
     }
 
     /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */

@@ -67,7 +67,7 @@ class CutCopiesTest {
         delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot");
         deleteAll("node1", "*index");
         String audit = Ran.run("audit", folder.toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN The copy of controller 1 may lack records of its metadata log. [F14] "
+        assertTrue(audit.startsWith("UNCERTAIN The copy of controller 1 may lack part of its metadata log. [F14] "
             + "Why The log ends at offset 37, but "), audit);
         assertTrue(audit.contains("Undecided records 12 to 36, later records"), audit);
         assertMayLose("1");
@@ -165,6 +165,6 @@ class CutCopiesTest {
     @Test
     void oneOfThreeVotersIsNoCleanBill() {
         String audit = Ran.run("audit", Samples.folder("unclean-stop").resolve("node1").toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN The copies lack a majority of the voters"), audit);
+        assertTrue(audit.startsWith("UNCERTAIN The copies do not cover a majority of the voters"), audit);
     }
 }

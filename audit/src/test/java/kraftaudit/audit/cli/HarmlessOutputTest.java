@@ -76,7 +76,7 @@ final class HarmlessOutputTest {
         says(run("recover --voters 1 --plan", sample), "from the log of node11", "STOP THE CONTROLLERS NOW");
         says(run("recover --voters 1 --plan --from node11", sample), "from the log of node11", "-stray");
         for (String command : List.of("compare", "audit")) {
-            says(run(command, sample), "Stop the controllers now (node1): they were formatted again");
+            says(run(command, sample), "Stop controller 1 now: it was formatted again");
             assertFalse(run(command, sample).flat().matches(".*Recover from:? node1 .*"));
         }
     }

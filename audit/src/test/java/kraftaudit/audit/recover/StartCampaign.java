@@ -47,7 +47,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class StartCampaign {
     private static final Path TOOLS = Path.of("samples/harness/Tools.java");
     private static final Pattern SETTING =
-        Pattern.compile("Set ([a-z.]+)=(\\S+) in its settings(?:, in place of any (\\S+)\\.)?");
+        Pattern.compile("Set ([a-z.]+)=(\\S+) in its settings(?:, and remove (\\S+) if it is there\\.)?");
     private static final int GHOST = 21;
 
     private final RealCluster cluster;
