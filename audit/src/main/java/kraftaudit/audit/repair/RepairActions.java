@@ -184,8 +184,8 @@ public final class RepairActions {
                 .run(collect));
         }
         if (!listed.get(false).isEmpty()) {
-            actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories for that audit, by hand or "
-                + "with the command below. If "
+            actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories, by hand or with the command "
+                + "below, and repeat the audit. If "
                 + "the disks are gone for good, copy the new, empty directories and server.properties instead. The plan then "
                 + "gives up the messages that were only on those disks.").run(collect));
         }

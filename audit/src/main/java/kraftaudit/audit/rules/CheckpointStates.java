@@ -122,7 +122,7 @@ final class CheckpointStates {
                 "Move the *.checkpoint files of " + copy + " out of its log directory, except the one whose name begins with "
                     + "20 zeros.",
                 "Copy " + source + " into the __cluster_metadata-0 of " + copy + ".",
-                "Start Kafka on " + copy + " again. Every broker that shows the wrong state needs the same steps.")
+                "Start Kafka on " + copy + " again. Repeat these steps on every broker that shows the wrong state.")
                 .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList());
     }
 

@@ -91,7 +91,7 @@ final class DiskRules {
                 + "server.properties or server.log to see whether the topic is deleted by time.");
         }
         return Assessment.of(Urgency.AT_RISK, RETENTION, "")
-            .because(segment + " Kafka starts with the oldest segment, so that one and all later ones stay "
+            .because(segment + " Kafka deletes segments in order, so this one and all later ones stay "
                 + (isDate ? "until " + TimeWords.second(obstacle.until().orElseThrow()) : "for good") + ".")
             .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. " + prevention(releases)
                 + " To free the space, see the options that `disk` lists.").tool("disk", ""));

@@ -142,7 +142,7 @@ final class IdentityChecks {
         }
         if (node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent()) {
             found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label()
-                + " is empty, and its image formats it at the next start",
+                + " is empty, and the container image will format it at the next start",
                 Action.of(Type.CHECK, "If a volume should be mounted there, mount it before the container starts.")));
         } else {
             refuses(what, format(""));

@@ -74,7 +74,7 @@ final class MissingMessages {
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,
                 "every replica%s has a gap where acknowledged messages may have been"),
             missing.problem(missing.skipped, Urgency.UNCERTAIN,
-                "consumers may have skipped messages%s, because a replica in sync has a gap"),
+                "consumers may have skipped messages%s, because an in-sync replica has a gap"),
             missing.transactions()).flatMap(Optional::stream).toList();
     }
 

@@ -38,8 +38,8 @@ class CrashTest {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka can elect a leader that lacks")
             && said.contains("ends at offset 20 on broker 11, but was committed up to offset 30"), said);
-        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories for that "
-            + "audit, by hand or with the command below");
+        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
+            + "or with the command below, and repeat the audit");
         assertFalse(said.contains("Start broker"), said);
     }
 

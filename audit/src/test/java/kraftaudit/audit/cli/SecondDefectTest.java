@@ -325,8 +325,8 @@ class SecondDefectTest {
         Path disk = Files.createDirectories(archives.resolve("new/data"));
         Path settings = Files.writeString(archives.resolve("server.properties"), "node.id=13\nprocess.roles=broker\nlog.dirs="
             + disk);
-        has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories for that audit, by hand or with the "
-            + "command below");
+        has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, by hand or with the command below, and "
+            + "repeat the audit");
         collect(folder.resolve("node13.tar"), disk, settings);
         has(plan(folder, "--stopped"), "Let Kafka elect only complete replicas", "Start controller 1 and brokers 11, 12 and 13");
     }
