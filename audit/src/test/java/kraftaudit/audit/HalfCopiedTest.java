@@ -107,7 +107,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1", "node2", "node4");
         cut("node2", 4446);
         delete("node2", "{*.snapshot,*index,leader-epoch-checkpoint}");
-        assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: node 3 led epoch 3"));
+        assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: controller 3 led epoch 3"));
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
@@ -119,7 +119,7 @@ class HalfCopiedTest {
         Files.write(folder.resolve("node3").resolve(SEGMENT), log);
         String report = run(1, "audit", folder);
         assertTrue(report.contains("NOT YET: node3 has a later epoch behind a break"), report);
-        assertFalse(report.contains("no copy has its records"), report);
+        assertFalse(report.contains("no copy has the records of that epoch"), report);
     }
 
     @Test
@@ -197,7 +197,8 @@ class HalfCopiedTest {
         cut("node2", 4446);
         cut("node3", 4446);
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("NOT YET: by leader-epoch-checkpoint of node2 and node3, epoch 3 began at offset 52"), report);
+        assertTrue(report.contains("NOT YET: leader-epoch-checkpoint in node2 and node3 shows that epoch 3 began at offset 52"),
+            report);
         assertFalse(report.contains("--high-watermark"), "58@1 would prove the lost records: " + report);
     }
 

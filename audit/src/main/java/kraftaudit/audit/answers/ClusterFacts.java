@@ -78,7 +78,7 @@ final class ClusterFacts {
             open.put("the stored broker settings are in force", "no text log shows the last start of "
                 + Nodes.of(analysis).brief(end.unchecked()));
         }
-        return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Unknown",
+        return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Undecided",
             English.and(open.keySet().stream().map(question -> "whether " + question).toList()), String.join("; ",
                 open.values())));
     }

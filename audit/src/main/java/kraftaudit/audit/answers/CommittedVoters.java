@@ -46,13 +46,14 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .flatMap(VoterSpan::voters)
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
-        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(main, span.get()) + pending
+        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, span.get()) + pending
             + (BeyondCopies.of(history, recovery).isPresent() ? "; later records are missing, and may change them" : ""));
     }
 
-    private static String reason(Branch main, VoterSpan span) {
+    private static String reason(CaptureHistory history, Branch main, VoterSpan span) {
         if (span.source() == VoterSource.STATIC) {
-            return "a static quorum, known from " + main.staticVoters().source();
+            boolean fromFiles = main.staticVoters().claim().isPresent() && history.options().staticVoters().isEmpty();
+            return "a static quorum, " + (fromFiles ? "as listed in quorum-state" : "known from " + main.staticVoters().source());
         }
         Optional<Cause> record = span.record().filter(cause -> cause.kind() != Cause.Kind.ZERO_CHECKPOINT);
         if (record.isEmpty()) {

@@ -75,8 +75,9 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Repair the metadata log, so that Kafka elects only complete replicas as leaders. The script adds one batch for "
-                + Names.count(repair.batch().elections().size(), "partition") + ", and turns off unclean leader election for "
+            : "Make Kafka elect only complete replicas as leaders for "
+                + Names.count(repair.batch().elections().size(), "partition") + ". The script adds one batch to the metadata "
+                + "log, and turns off unclean leader election for "
                 + (repair.batch().topics().size() == 1 ? "that topic." : "those topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,

@@ -24,7 +24,9 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.rules.FormattedIds.Node;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
@@ -153,15 +155,16 @@ final class NodeRules {
 
     private static Assessment newDisk(ClusterInput input, int voter, DirectoryId old) {
         List<Integer> others = QuorumSigns.atEnd(input.analysis()).voters().stream().filter(id -> id != voter).toList();
-        Action replace = Action.of(Action.Type.ADMINISTER, "Remove voter " + voter + " with its old directory id "
+        String name = Nodes.of(input.analysis()).name(List.of(voter));
+        Action replace = Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from the voters "
             + "(kafka-metadata-quorum.sh remove-controller --controller-id " + voter + " --controller-directory-id=" + old
-            + "), then run add-controller on node " + voter + ".");
+            + "), then run add-controller on " + name + ".");
         Action findDisk = Action.of(Action.Type.CHECK, List.of(voter), "Look for the old disk, with directory id " + old
             + ". Without it, the other voters cannot form a majority. If it is gone, use `kraft-audit recover`.");
-        return Assessment.of(Urgency.AT_RISK, NodeRules.class, "Controller " + voter
-            + " has a new disk, so it can no longer vote.")
+        return Assessment.of(Urgency.AT_RISK, NodeRules.class,
+            IncidentWords.sentence(name + " has a new disk, so it can no longer vote"))
             .about(List.of(voter)).because("Its disk was replaced or formatted again: the quorum knows it by directory id " + old
-                + ", but its meta.properties has another. It still counts as a voter, so a majority is harder to reach.")
+                + ", but its meta.properties has a different id. It still counts as a voter, so a majority is harder to reach.")
             .needs(others.size() > (others.size() + 1) / 2 ? replace : findDisk);
     }
 }

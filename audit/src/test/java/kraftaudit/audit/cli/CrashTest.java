@@ -36,7 +36,7 @@ class CrashTest {
     @Test
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
-        assertTrue(said.contains("Kafka can elect a leader that lacks")
+        assertTrue(said.contains("Kafka may elect a leader that lacks")
             && said.contains("ends at offset 20 on broker 11, but was committed up to offset 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
             + "or with the command below, and repeat the audit");
@@ -63,7 +63,7 @@ class CrashTest {
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
         assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
-        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let Kafka elect only complete replicas",
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect only complete replicas",
             "Start controller 1 and brokers 11, 12 and 13");
     }
 
@@ -104,7 +104,7 @@ class CrashTest {
     @Test
     void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "On nodes 1 and 3: Let Kafka elect only complete replicas", "Start nodes 1 and 3, in any order");
+        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect only complete replicas", "Start nodes 1 and 3, in any order");
         assertFalse(said.contains("Stop Kafka"), said);
     }
 

@@ -98,7 +98,7 @@ class EndStateTest {
     @Test
     void aCleanScreenSaysWhatTheClusterIs() throws Exception {
         assertHas(Ran.run("audit", input("controller-seems-to-change")).flat(), "No problem found",
-            "node 3 (it has led all along", "3 brokers, 2 topics", "kraft-audit changes");
+            "node 3 (the only leader so far", "3 brokers, 2 topics", "kraft-audit changes");
     }
 
     @Test

@@ -27,7 +27,7 @@ class FirstScreenTest {
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
         controllers-lost | audit | No controller was copied > kraft-audit recover > Also | No problem
         scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
-        reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If there is no old log | no obstacle
+        reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If you find no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
         disk-replaced | audit | Controller 2 has a new disk > add-controller | no vote in that set
@@ -88,7 +88,7 @@ class FirstScreenTest {
         WrittenLog.of(history).node("kRaftAuditSampleClust0", 1, 1).staticQuorumState(1, 9, List.of(1))
             .write(folder.resolve("node1"));
         String said = Ran.run("audit", folder.toString()).flat();
-        assertFalse(said.contains("elected a leader 9 times") || said.contains("may know more"), said);
+        assertFalse(said.contains("elected a leader 9 times") || said.contains("may have later records"), said);
     }
 
     @Test

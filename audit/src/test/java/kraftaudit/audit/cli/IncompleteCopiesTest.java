@@ -53,7 +53,7 @@ class IncompleteCopiesTest {
         Files.createDirectory(folder.resolve("node2/data"));
         String said = audit();
         assertTrue(said.contains("--cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers"), said);
-        assertTrue(said.contains("On nodes 1 and 3: Let Kafka elect only complete replicas") && said.contains("Only then start "
+        assertTrue(said.contains("On nodes 1 and 3: Make Kafka elect only complete replicas") && said.contains("Only then start "
             + "node 2"),
             said);
         assertFalse(said.contains("Collect the files") || said.contains("or run the command below"), said);
@@ -71,7 +71,7 @@ class IncompleteCopiesTest {
     void aStoppedBrokerAloneIsNotStarted() throws IOException {
         unpack("unclean-election", "node1/", "node11/", "node12/");
         String said = audit();
-        assertTrue(said.contains("On broker 13: Leave it stopped") && !said.contains("Start broker"), said);
+        assertTrue(said.contains("On broker 13: Leave Kafka stopped") && !said.contains("Start broker"), said);
     }
 
     @Test
@@ -96,7 +96,7 @@ class IncompleteCopiesTest {
     @Test
     void aRecoveryDoesNotAskForFoldersThatAreThere() {
         String plan = Ran.run("recover", sample("formatted-again").toString(), "--from=node11", "--voters", "1", "--plan").flat();
-        assertTrue(plan.contains("On broker 12: Give each folder its name back"), plan);
+        assertTrue(plan.contains("On broker 12: Give each folder its original name back"), plan);
         assertFalse(plan.contains("Copy the whole log directories too"), plan);
     }
 

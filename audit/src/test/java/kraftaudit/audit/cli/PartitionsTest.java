@@ -105,13 +105,13 @@ class PartitionsTest {
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
         unclean-1-offline | partitions | Do not start brokers 11, 12 and 13 yet
         unclean-2-elected/node13 | partitions | broker 13: unknown
-        reformatted-1-one-copy-left | partitions | Stop the controllers now
+        reformatted-1-one-copy-left | partitions | Stop controller 1 now
         unclean-without-gap | audit | Only the partition folders can show how many messages were lost
         choose-4.4.0 | audit | folder-gone-0 has no folder on broker 13
         choose-4.4.0 | partitions --format=json | elect folder-gone N9IPsmRLQoqQf8b9OAkPrg 0 12,11
         unknown-topic | audit | refuses to start: Kafka cannot replay the record at offset 59
-        scale-1-to-3 | audit | at offset 30 of node1, and only node1 still has the old topics (orders)
-        reformatted-2-epoch-overtaken | audit | joined to the first at offset 78 of node11
+        scale-1-to-3 | audit | the new history of node2 and node3, and only node1 still has the old topics (orders)
+        reformatted-2-epoch-overtaken | audit | From offset 78 on, the log of node11 continues
         reformatted-3-all-stray | audit | The controller was formatted again
         metadata-wiped-before | audit | Do not start broker 1: without its metadata log, which is gone
         no-topic-id-before | audit | orders-0 would start empty and lose 10 committed messages
@@ -170,7 +170,7 @@ class PartitionsTest {
         Path solo = capture.resolve("node12/data/solo-0");
         Files.writeString(solo.resolve(NodeFiles.segmentName(0)), "");
         says("solo-0 offsets 0 to 19", "partitions --stopped", capture);
-        says("repeat the audit before the brokers start", "partitions --stopped", capture);
+        says("Before the brokers start, check whether a backup", "partitions --stopped", capture);
         Files.move(solo, solo.resolveSibling("solo-0.bak"));
         says("Rename it to solo-0", "partitions --stopped", capture);
     }

@@ -56,13 +56,13 @@ class SettingsFormsTest {
     /** KafkaConfig refuses each of these. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"node.id=11 # first | is not a number", "process.roles=Broker | only broker and",
-        "inter.broker.listener.name=INTERNAL | advertises no listener of that name",
+        "inter.broker.listener.name=INTERNAL | no advertised listener has that name",
         "inter.broker.listener.name=controller | which is a listener of the controller",
         "listeners=PLAINTEXT://:9092,CONTROLLER://:9093 | it is only a broker",
         "advertised.listeners=OTHER://${env:HOST}:9092 | but has no listener of that name",
         "advertised.listeners=PLAINTEXT://host:99999 | advertised.listeners has the port 99999",
         "log.retention.hours=168 # a week | on the same line count", "num.partitions=1ssl.key.password=x | is not a number",
-        "inter.broker.listener.name=PLAINTEXTssl.key.password=x | advertises no listener of that name",
+        "inter.broker.listener.name=PLAINTEXTssl.key.password=x | no advertised listener has that name",
         "'num.io.threads=2\\\nnum.network.threads=1' | is not a number"})
     void whatKafkaRefusesIsNamed(String line, String words) throws IOException {
         append(line);
@@ -74,7 +74,7 @@ class SettingsFormsTest {
     void theExampleThatComesWithKafkaRaisesNoAlarm() throws IOException {
         Files.writeString(settings, EXAMPLE);
         String said = said("audit");
-        assertTrue(said.contains("settings of node 11") && !said.contains("refuses"), said);
+        assertTrue(said.contains("settings of broker 11") && !said.contains("refuses"), said);
     }
 
     @ParameterizedTest

@@ -117,7 +117,7 @@ class WillItStartTest {
         "1 | super.users=User:admin,User:ANONYMOUS | has a comma between two principals",
         "1 | authorizer.class.name= | so ACLs cannot be created or deleted",
         "1 | default.replication.factor=3 | asks for more brokers, and the cluster has 2",
-        "1 | super.users=User:admin;allow.everyone.if.no.acl.found=false | no broker can register",
+        "1 | super.users=User:admin;allow.everyone.if.no.acl.found=false | No broker can register",
         "11 | remote.log.storage.system.enable=true;remote.log.storage.manager.class.name=a.B | but off for controller 1"})
     void settingsThatDoNotFitThoseOfOtherNodesAreNamed(int node, String lines, String words) throws IOException {
         Path capture = copy("migration-5-finalised");

@@ -118,7 +118,7 @@ class MutantsTest {
                 boolean grave = diagnosis.findings().stream().findFirst().filter(finding -> finding.severity() != Severity.NOTE
                     && finding.ruleId().equals(mutant.rule()) && mutant.rule().matches("[EVMR]..|C0[345]")).isPresent();
                 boolean plain = !diagnosis.summary().matches(".*(; expected|offset=|@[0-9]).*");
-                boolean caused = !diagnosis.why().isEmpty() && !diagnosis.cause().startsWith("What can cause this");
+                boolean caused = !diagnosis.why().isEmpty() && !diagnosis.cause().startsWith("Possible cause");
                 boolean concrete = triage.plan().stream().noneMatch(step -> step.text().contains("finding"))
                     && triage.plan().stream().anyMatch(step -> step.text().matches(".*(controller|node|broker)s? [0-9].*"));
                 if (grave && !(plain && caused && concrete)) {
