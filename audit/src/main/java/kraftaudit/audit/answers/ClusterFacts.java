@@ -79,7 +79,7 @@ final class ClusterFacts {
                 + Nodes.of(analysis).brief(end.unchecked()));
         }
         return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Undecided",
-            English.and(open.keySet().stream().map(question -> "whether " + question).toList()), String.join("; ",
-                open.values())));
+            English.and(open.keySet().stream().map(question -> "whether " + question).toList()),
+            String.join("; ", open.values())));
     }
 }

@@ -95,8 +95,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         List<Recovery.Ranked> others = recovery.ranking().stream()
             .filter(copy -> !copy.copy().equals(best.copy()) && series.isCurrent(copy.copy())).toList();
         if (others.isEmpty()) {
-            return Optional.of(series.hasSeveralTimes() ? "it is the only copy in the newest capture" : "it is the only "
-                + "copy here");
+            return Optional.of(series.hasSeveralTimes() ? "it is the only copy in the newest capture"
+                : "it is the only copy here");
         }
         Map<Long, List<String>> byNumber = new LinkedHashMap<>();
         others.stream().filter(copy -> copy.lacksProven() > 0)
@@ -111,8 +111,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         List<String> parts = new ArrayList<>();
         byNumber.forEach((number, copies) -> parts.add(English.and(copies.stream().sorted().toList())
-            + Names.verb(copies.size(), "lacks ", "lack ") + (parts.isEmpty() ? English.count(number, "committed record")
-            : number)));
+            + Names.verb(copies.size(), "lacks ", "lack ")
+            + (parts.isEmpty() ? English.count(number, "committed record") : number)));
         return Optional.of(String.join(", ", parts));
     }
 

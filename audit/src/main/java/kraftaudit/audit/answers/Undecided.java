@@ -127,8 +127,8 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         if (!rules.isEmpty()) {
             all.add(words(rules));
         }
-        return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14" : "could not be fully "
-            + "checked; --details says why"
+        return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14"
+            : "could not be fully checked; --details says why"
             : cut ? reason + "; see F14 for the later records" : reason, rules);
     }
 

@@ -77,8 +77,8 @@ public final class RepairActions {
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
             : "Make Kafka elect only complete replicas as leaders for "
                 + Names.count(repair.batch().elections().size(), "partition") + ". The script adds one batch to the metadata "
-                + "log, and turns off unclean leader election for "
-                + (repair.batch().topics().size() == 1 ? "that topic." : "those topics.");
+                + "log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1 ? "that topic."
+                : "those topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
             "Block Kafka from starting until the repair is in place."
@@ -186,8 +186,8 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories, by hand or with the command "
-                + "below, and repeat the audit. If "
-                + "the disks are gone for good, copy the new, empty directories and server.properties instead. The plan then "
+                + "below, and repeat the audit. If the disks are gone for good, copy the new, empty directories and "
+                + "server.properties instead. The plan then "
                 + "gives up the messages that were only on those disks.").run(collect));
         }
     }

@@ -161,8 +161,7 @@ final class LostBranches {
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
             .because("Kafka compares metadata logs only by offset and epoch. As soon as the new log happens to match the old "
-                + "one in both, a node follows the new quorum and "
-                + "loses its old metadata.")
+                + "one in both, a node follows the new quorum and loses its old metadata.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the copy of " + oldCopy + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old history in " + oldCopy + ".")

@@ -77,8 +77,7 @@ public final class MissingFiles {
             if (file.kind() == FileKind.UNREADABLE) {
                 // Such a folder can contain a whole copy, unless it is the one that file systems create for themselves.
                 verdict.broken(file.ownName().equals("lost+found") ? NOTE : IRREGULAR, Where.file("", file), file.name(),
-                    READABLE,
-                    notRead(file));
+                    READABLE, notRead(file));
             } else if (file.isEmptyFolder() && !file.name().contains("/")) {
                 verdict.broken(inPlaceOfCopy, Where.file("", file), file.name(), "a log directory",
                     "empty folder: nothing was copied to it");

@@ -71,8 +71,7 @@ final class VotersWithoutLog {
             .flatMap(set -> set.voters().stream())
             .filter(voter -> voter.id() == node && !voter.directoryId().isReserved() && !disks.contains(voter.directoryId()))
             .findFirst().map(voter -> Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from "
-                + "the voters "
-                + "(kafka-metadata-quorum.sh remove-controller --controller-id " + node + " --controller-directory-id="
+                + "the voters (kafka-metadata-quorum.sh remove-controller --controller-id " + node + " --controller-directory-id="
                 + voter.directoryId() + "), then run add-controller on " + name + "."));
     }
 }

@@ -126,8 +126,7 @@ final class AdmissionChecks {
             found.add(Problem.of(RULE, Effect.AT_RISK, node, Clause.it("has replicas of " + topics
                 + " with remote.storage.enable, but " + TIERING + " is off, so it cannot serve what is in remote storage, and "
                 + "can refuse to start"), Action.of(Type.CHANGE_SETTING, "Give it the settings for tiered storage that "
-                + "the topics "
-                    + "were created with, including " + TIERING + "=true.")));
+                + "the topics were created with, including " + TIERING + "=true.")));
         }
     }
 }

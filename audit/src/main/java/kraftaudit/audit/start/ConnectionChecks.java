@@ -120,15 +120,15 @@ final class ConnectionChecks {
             }
             if (!offered.contains(protocol.get())) {
                 add(alone, node, Clause.it("connects to the controllers with " + protocol.get() + ", but controller "
-                    + controller.id()
-                    + " listens with " + English.and(offered)), "Give the controller listener the same protocol on all nodes in "
+                    + controller.id() + " listens with " + English.and(offered)), "Give the controller listener the same "
+                    + "protocol on all nodes in "
                     + "listener.security.protocol.map, and restart.");
                 return;
             }
             if (mechanism.isPresent() && listeners.stream().allMatch(name -> lacks(controller, name, mechanism.get()))) {
                 add(alone, node, Clause.it("logs in to the controllers with " + mechanism.get() + ", which controller "
-                    + controller.id()
-                    + " has not enabled"), "Set " + CONTROLLER_MECHANISM + " to one of the controllers' sasl.enabled.mechanisms, "
+                    + controller.id() + " has not enabled"), "Set " + CONTROLLER_MECHANISM + " to one of the controllers' "
+                    + "sasl.enabled.mechanisms, "
                     + "and restart.");
                 return;
             }
@@ -174,8 +174,7 @@ final class ConnectionChecks {
                 return;
             } else if (address.isPresent() && other.address(name).equals(address)) {
                 add(node, Clause.it("advertises " + address.get() + " to other brokers, and so does " + peer), "Give each "
-                    + "broker its own "
-                    + "address in advertised.listeners, one that the other brokers can reach, and restart.");
+                    + "broker its own address in advertised.listeners, one that the other brokers can reach, and restart.");
                 return;
             } else if (protocol.isPresent() && other.protocol(name).isPresent() && !other.protocol(name).equals(protocol)) {
                 add(node, Clause.its("listener " + name + " uses " + protocol.get() + ", but that of " + peer + " uses "
@@ -285,8 +284,7 @@ final class ConnectionChecks {
         String separate = "Separate the principals in super.users with semicolons, and restart.";
         if (!joined.isEmpty()) {
             found.add(problem(Effect.AT_RISK, node, Clause.onNode("super.users has a comma between two principals, so Kafka "
-                + "takes them for one "
-                + "name and neither is a super user"), separate));
+                + "takes them for one name and neither is a super user"), separate));
         }
         if (!node.given().isController() || !lacksNodes(node)) {
             return;
@@ -302,15 +300,13 @@ final class ConnectionChecks {
         }
         if (quorum.voters().size() > 1 && othersElect()) {
             found.add(problem(Effect.AT_RISK, node, Clause.it("cannot vote once all controllers have stopped, because " + who
-                + " not "
-                + "in its super.users"), fix));
+                + " not in its super.users"), fix));
         } else if (quorum.voters().size() > 1) {
             addOfQuorum(node, "the controllers cannot elect a leader once they have all stopped, because " + who + " not in "
                 + "super.users. Until a controller has read the ACLs, it accepts only super users", fix);
         } else if (isDenied(node, anonymous)) {
             add(withoutController(node), node, Clause.ofCluster("no broker can register, because " + who + " not in "
-                + "super.users, and no ACL "
-                + "allows ClusterAction"), fix);
+                + "super.users, and no ACL allows ClusterAction"), fix);
         }
     }
 

@@ -239,8 +239,7 @@ final class CrashChecks {
             + "acknowledged messages in " + Names.count(partitions.size(), "partition");
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class, IncidentWords.sentence(what)).about(unsure)
             .because("The replicas of a partition end at different offsets. That is normal in copies of running nodes, and "
-                + "nothing in these "
-                + "files shows a crash.")
+                + "nothing in these files shows a crash.")
             .needs(Action.of(Type.CHECK, "If the nodes are down, run this command before you start them. Skip this step if "
                 + "they are running.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));

@@ -78,8 +78,8 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
     /** A clause. */
     public String words() {
         return "from offset " + offset + " on, the log of " + copy.id().name() + " continues with the new history of "
-            + names(second) + (topics.isEmpty() ? "" : ", and only " + names(first)
-                + Names.verb(first.copies().size(), "still has", "still have") + " the old topics ("
+            + names(second) + (topics.isEmpty() ? "" : ", and only " + names(first) + Names.verb(first.copies().size(),
+            "still has", "still have") + " the old topics ("
                 + Problem.some(topics.stream()) + ")");
     }
 

@@ -124,9 +124,9 @@ final class MembershipChecks {
             .filter(partition -> partition.partitionState().replicas().has(node.id())).count();
         Optional<BrokerCopy> copy = analysis.replicas().node(node.id());
         if (replicas > 0 && copy.isPresent()) {
-            found.add(Problem.of("N15", atNextStart(List.of(node.id())), copy.get(), Clause.it("has " + Names.count(replicas,
-                "replica")
-                + ", but process.roles lacks broker, so nothing serves them"), Action.of(Type.CHANGE_SETTING,
+            found.add(Problem.of("N15", atNextStart(List.of(node.id())), copy.get(), Clause.it("has "
+                + Names.count(replicas, "replica") + ", but process.roles lacks broker, so nothing serves them"),
+                Action.of(Type.CHANGE_SETTING,
                     "Put broker back into process.roles. To retire the broker, first move its replicas with "
                         + "kafka-reassign-partitions.sh.")));
         }

@@ -121,8 +121,7 @@ final class MessageChecks {
             && (one.discard().orElseThrow().losesCommitted() || followsUncleanElection(one)));
         boolean certain = cut.stream().anyMatch(one -> one.discard().orElseThrow().losesCommitted());
         add("N06", certain ? Effect.LOST : Effect.AT_RISK, cut, Clause.its("copy holds " + count(cut) + " of "
-            + BrokerRows.names(cut)
-            + " that the leader lacks"), Action.of(Type.FOLLOW_UP,
+            + BrokerRows.names(cut) + " that the leader lacks"), Action.of(Type.FOLLOW_UP,
             "Keep this copy: the broker itself may have discarded them already."));
     }
 
@@ -152,8 +151,7 @@ final class MessageChecks {
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
             : "Give each folder its original name back. The script moves the old indexes aside, because they could make "
-                + "retention "
-                + "delete the messages";
+                + "retention delete the messages";
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
         found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
             DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)

@@ -79,9 +79,9 @@ final class MetadataChecks {
         Action[] fix = namesakes ? new Action[] {save(node, unknown, "whose topic ids the metadata does not have")} : KEEP;
         Problem problem = Problem.of("N07", effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
         String name = Nodes.of(analysis).name(List.of(node.id()));
-        String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "." : IncidentWords.sentence(name + " "
-            + "has renamed "
-            + Names.count(unknown.size(), "partition folder") + " with messages to *-stray");
+        String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "."
+            : IncidentWords.sentence(name + " has renamed " + Names.count(unknown.size(), "partition folder") + " with messages "
+                + "to *-stray");
         String why = IncidentWords.sentence(cause);
         return Optional.of(problem.assessed(one -> one.saying(summary).because(why)));
     }

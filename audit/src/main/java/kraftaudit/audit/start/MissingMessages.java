@@ -167,8 +167,8 @@ final class MissingMessages {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
                 + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
                 .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
-                    + "missing messages of "
-                    + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(), "partition"))
+                    + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
+                    "partition"))
                     + ". If so, add it to the copies and repeat the audit."));
         }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {

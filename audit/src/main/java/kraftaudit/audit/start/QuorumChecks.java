@@ -163,10 +163,9 @@ final class QuorumChecks {
                 && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));
         boolean single = asked.size() == 1 && right.size() == 1;
         return !wrong ? Optional.empty() : Optional.of(Clause.it("looks for the " + (single ? "controller" : "controllers")
-            + " at "
-            + English.and(asked.stream().distinct().toList()) + (single ? ", but the controller listens at " : ", but they "
-            + "listen at ")
-            + English.and(right)));
+            + " at " + English.and(asked.stream().distinct().toList()) + (single ? ", but the controller listens at " : ", "
+            + "but they "
+            + "listen at ") + English.and(right)));
     }
 
     private static Map<Integer, List<String>> addresses(Analysis analysis) {
