@@ -54,7 +54,7 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Repair the metadata log, so that Kafka elects only complete replicas as leaders. The script adds one batch for 14 "
+            "Make Kafka elect only complete replicas as leaders for 14 "
                 + "partitions", "Start nodes 1, 2 and 3, in any order");
     }
 

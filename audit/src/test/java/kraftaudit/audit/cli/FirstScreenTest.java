@@ -30,7 +30,7 @@ class FirstScreenTest {
         reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If you find no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
-        disk-replaced | audit | Controller 2 has a new disk > add-controller | no vote in that set
+        disk-replaced | audit | Node 2 has a new disk > add-controller | no vote in that set
         stalled-vm | audit | for at least > the process kept running > began some seconds before | went down
         pauses | audit | for at least > the processes kept running | went down
         power-loss-after | audit | 19 partitions were offline for up to 53 s | for up to 4 s
@@ -95,6 +95,6 @@ class FirstScreenTest {
     void troubleInOneClusterHidesNoneInAnother() {
         String said = Ran.run("audit", Captures.folder("disk-replaced").toString(), Captures.folder("brokers-removed").toString())
             .flat();
-        assertTrue(said.contains("3 partitions are offline") && said.contains("Controller 2 has a new disk"), said);
+        assertTrue(said.contains("3 partitions are offline") && said.contains("Node 2 has a new disk"), said);
     }
 }

@@ -137,7 +137,7 @@ class SecondDefectTest {
             "Make Kafka elect only complete replicas");
         JsonNode diagnosis = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", folder.toString()).out())
             .get("diagnoses").get(0);
-        has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "A start can destroy", "invoices-0");
+        has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "a start can destroy", "invoices-0");
     }
 
     @Test
