@@ -96,7 +96,7 @@ class HalfCopiedTest {
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
         String report = run(0, "audit", "--stopped", folder);
-        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, and no copy has its records."), report);
+        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, but no copy has the records of that epoch."), report);
         assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
@@ -107,7 +107,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1", "node2", "node4");
         cut("node2", 4446);
         delete("node2", "{*.snapshot,*index,leader-epoch-checkpoint}");
-        assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: node 3 led epoch 3"));
+        assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: controller 3 led epoch 3"));
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
@@ -119,7 +119,7 @@ class HalfCopiedTest {
         Files.write(folder.resolve("node3").resolve(SEGMENT), log);
         String report = run(1, "audit", folder);
         assertTrue(report.contains("NOT YET: node3 has a later epoch behind a break"), report);
-        assertFalse(report.contains("no copy has its records"), report);
+        assertFalse(report.contains("no copy has the records of that epoch"), report);
     }
 
     @Test
@@ -129,7 +129,7 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack records of its metadata log\\. "
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack part of its metadata log\\. "
             + "Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
     }
 
@@ -147,7 +147,7 @@ class HalfCopiedTest {
         assertTrue(run(1, "audit", folder).startsWith("AT RISK Not read: second (symbolic link: not followed)."));
         copy("reconfiguration", "node2");
         String whole = run(0, "audit", folder);
-        assertTrue(whole.contains("metadata log of 2 of 2 voters") && !whole.contains("Not read"), "every voter is here");
+        assertTrue(whole.contains("metadata logs of both voters") && !whole.contains("Not read"), "every voter is here");
     }
 
     private void delete(String node, String glob) throws IOException {
@@ -197,7 +197,8 @@ class HalfCopiedTest {
         cut("node2", 4446);
         cut("node3", 4446);
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("NOT YET: by leader-epoch-checkpoint of node2 and node3, epoch 3 began at offset 52"), report);
+        assertTrue(report.contains("NOT YET: leader-epoch-checkpoint in node2 and node3 shows that epoch 3 began at offset 52"),
+            report);
         assertFalse(report.contains("--high-watermark"), "58@1 would prove the lost records: " + report);
     }
 
@@ -220,7 +221,7 @@ class HalfCopiedTest {
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);
-        assertTrue(report.contains("The copies lack a majority of the voters"), report);
+        assertTrue(report.contains("The copies do not cover a majority of the voters"), report);
         assertTrue(report.contains("node2: empty folder: nothing was copied to it"), report);
     }
 

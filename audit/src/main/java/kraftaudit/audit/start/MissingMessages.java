@@ -74,7 +74,7 @@ final class MissingMessages {
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,
                 "every replica%s has a gap where acknowledged messages may have been"),
             missing.problem(missing.skipped, Urgency.UNCERTAIN,
-                "consumers may have skipped messages%s, because a replica in sync has a gap"),
+                "consumers may have skipped messages%s, because an in-sync replica has a gap"),
             missing.transactions()).flatMap(Optional::stream).toList();
     }
 
@@ -166,9 +166,10 @@ final class MissingMessages {
         if (losses == committed || losses == ifCrashed) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
                 + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
-                .needs(Action.of(Action.Type.CHECK, "If a backup or another disk may have the missing messages of "
-                    + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(), "partition"))
-                    + ", add it to the copies and repeat the audit before the brokers start."));
+                .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
+                    + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
+                    "partition"))
+                    + ". If so, add it to the copies and repeat the audit."));
         }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");

@@ -28,7 +28,7 @@ class CrashTest {
     void aLogThatEndsBelowItsHighWatermarkGetsNoAllClear(String capture) {
         Ran ran = Ran.run("audit", Captures.folder(capture).toString());
         assertEquals(1, ran.code());
-        assertTrue(ran.flat().startsWith("ACT NOW") && ran.flat().contains("A start can destroy acknowledged messages"),
+        assertTrue(ran.flat().startsWith("ACT NOW") && ran.flat().contains("a start can destroy acknowledged messages"),
             ran.out());
     }
 
@@ -36,10 +36,10 @@ class CrashTest {
     @Test
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
-        assertTrue(said.contains("Kafka can elect a leader that lacks")
-            && said.contains("ends at offset 20 on broker 11, but was committed up to 30"), said);
-        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, or run "
-            + "the command below");
+        assertTrue(said.contains("Kafka may elect a leader that lacks")
+            && said.contains("ends at offset 20 on broker 11, but was committed up to offset 30"), said);
+        assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
+            + "or with the command below, and repeat the audit");
         assertFalse(said.contains("Start broker"), said);
     }
 
@@ -54,7 +54,8 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Let Kafka elect only complete replicas as leaders for 14 partitions", "Start nodes 1, 2 and 3, in any order");
+            "Make Kafka elect only complete replicas as leaders for 14 "
+                + "partitions", "Start nodes 1, 2 and 3, in any order");
     }
 
     /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */
@@ -62,7 +63,7 @@ class CrashTest {
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
         assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
-        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Let Kafka elect only complete replicas",
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect only complete replicas",
             "Start controller 1 and brokers 11, 12 and 13");
     }
 
@@ -103,7 +104,7 @@ class CrashTest {
     @Test
     void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "On nodes 1 and 3: Let Kafka elect only complete replicas", "Start nodes 1 and 3, in any order");
+        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect only complete replicas", "Start nodes 1 and 3, in any order");
         assertFalse(said.contains("Stop Kafka"), said);
     }
 

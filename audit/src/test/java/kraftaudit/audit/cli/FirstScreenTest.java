@@ -27,10 +27,10 @@ class FirstScreenTest {
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
         controllers-lost | audit | No controller was copied > kraft-audit recover > Also | No problem
         scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
-        reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If there is no old log | no obstacle
+        reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If you find no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
-        disk-replaced | audit | Controller 2 has a new disk > add-controller | no vote in that set
+        disk-replaced | audit | Node 2 has a new disk > add-controller | no vote in that set
         stalled-vm | audit | for at least > the process kept running > began a few seconds earlier | went down
         pauses | audit | for at least > the processes kept running | went down
         power-loss-after | audit | 19 partitions were offline for up to 53 s | for up to 4 s
@@ -88,13 +88,13 @@ class FirstScreenTest {
         WrittenLog.of(history).node("kRaftAuditSampleClust0", 1, 1).staticQuorumState(1, 9, List.of(1))
             .write(folder.resolve("node1"));
         String said = Ran.run("audit", folder.toString()).flat();
-        assertFalse(said.contains("elected a leader 9 times") || said.contains("may know more"), said);
+        assertFalse(said.contains("elected a leader 9 times") || said.contains("may have later records"), said);
     }
 
     @Test
     void troubleInOneClusterHidesNoneInAnother() {
         String said = Ran.run("audit", Captures.folder("disk-replaced").toString(), Captures.folder("brokers-removed").toString())
             .flat();
-        assertTrue(said.contains("3 partitions are offline") && said.contains("Controller 2 has a new disk"), said);
+        assertTrue(said.contains("3 partitions are offline") && said.contains("Node 2 has a new disk"), said);
     }
 }
