@@ -11,7 +11,6 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /** What set an incident off, as clauses without a full stop. */
@@ -167,8 +166,8 @@ record IncidentCauses(Incident incident, Naming naming) {
 
     /** A shutdown says all there is to say about why a voter's log ends. */
     private List<String> whyVotersAreBehind() {
-        List<Integer> stopped = incident.absences().stream().filter(absence -> absence.cause() == CauseKind.STOPPED)
-            .map(Absence::node).sorted().toList();
+        List<Integer> stopped = incident.absences().stream().filter(Absence::beginsWithShutdown).map(Absence::node).sorted()
+            .toList();
         if (!stopped.isEmpty() && stopped.size() == incident.episodes().size()) {
             return List.of(naming.of("controller", stopped)
                 + Names.verb(stopped.size(), "was shut down, and is", "were shut down, and are") + " not back in the quorum");

@@ -66,12 +66,12 @@ final class Notices {
             return false;
         }
         long time = ofController.began().time();
-        boolean missedSoon = down.began().time() - time <= Thresholds.AFTERMATH;
+        long missedAfter = down.began().time() - time;
         if (ofController.type() == Episode.Type.VOTER_DOWN) {
-            // A copy that ends long before its broker was missed is old, and does not date the failure.
-            return down.lasts() && missedSoon;
+            // A copy is old, and does not date the failure, if its broker was still heard well after its end.
+            return down.lasts() && missedAfter <= (down.isFailure() ? Thresholds.SESSION : 0);
         }
-        if (ofController.type() != Episode.Type.CONTROLLER_RESTART || down.isStall() || !missedSoon) {
+        if (ofController.type() != Episode.Type.CONTROLLER_RESTART || down.isStall() || missedAfter > Thresholds.AFTERMATH) {
             return false;
         }
         // If the broker was down when its controller registered, the restart belongs to that absence and to no other.

@@ -69,6 +69,12 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.FROZEN || cause == CauseKind.CUT_OFF || cause == CauseKind.SLOW_NETWORK;
     }
 
+    /** Whether the node's text log shows a shutdown at the very time when it began. */
+    public boolean beginsWithShutdown() {
+        return cause == CauseKind.STOPPED
+            && ending.filter(end -> Math.abs(end.at().millis() - from()) <= NodeStates.SAME_MOMENT_MS).isPresent();
+    }
+
     /** Whether the node came back with other files than it had left. */
     private boolean hasOtherDisk() {
         return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
