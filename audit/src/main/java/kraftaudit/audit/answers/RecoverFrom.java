@@ -56,7 +56,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         // The other voters can have elected another leader, and gone on without what this one wrote.
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
-            .ifPresent(leader -> reasons.add("NOT YET: " + leader.brief() + ", and the others may have gone on without it"));
+            .ifPresent(leader -> reasons.add("NOT YET: the last leader had the votes of only " + leader.granted() + " of the "
+                + leader.inForce().value().orElseThrow().ids().size() + " voters, and the others may have gone on without it"));
         BeyondCopies.of(history, recovery, names).ifPresent(sign -> reasons.add("NOT YET: " + sign));
         history.series().current().stream().filter(copy -> copy.held().firstBreak().isPresent()
             && copy.held().lastEpoch().orElse(-1) > best.lastEpoch()).findFirst().ifPresent(copy ->
@@ -65,7 +66,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             reasons.add("its checkpoint is WRONG or damaged, and Kafka would start from it");
         }
         if (history.conflict()) {
-            reasons.add("CONFLICT: two histories are proven, and each choice gives one up");
+            reasons.add("CONFLICT: there are two committed histories, and a recovery keeps only one");
         } else if (recovery.provenEnd() == 0) {
             reasons.add("the longest log of the latest epoch; nothing is proven");
         } else {

@@ -35,8 +35,8 @@ public record Repairs(List<Action> actions, Repair repair) {
             : withoutStart(nodes, model.cluster(), wanted);
         List<Action> actions = new ArrayList<>(wanted);
         if (onlyStartIsLeft && repair.equals(Repair.NONE)) {
-            actions.add(Action.of(Type.START, nodes.all(), "A plain start is safe for every message that is on a disk. The last "
-                + "seconds before the crash can be gone without a sign."));
+            actions.add(Action.of(Type.START, nodes.all(), "A normal start keeps every message that is on a disk. Messages from "
+                + "the last seconds before the crash may be gone without a trace."));
         }
         // An empty disk must not be formatted yet, and a script would be out of date when the hold is lifted.
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kraftaudit.audit.English;
 import kraftaudit.audit.upgrades.TopicSettings;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
@@ -58,7 +59,7 @@ public final class CheckpointWords {
             || TopicSettings.BY_BROKER_KEY.containsValue(difference.attribute()));
     }
 
-    /** Such as {@code has lost users alice, bob}. */
+    /** Such as {@code has lost users alice and bob}. */
     static String of(CheckpointCheck.Result result) {
         return against(result.earlier().map(own -> "its checkpoint " + own.id()).orElse("the log"), "has lost ",
             result.withLog());
@@ -95,9 +96,10 @@ public final class CheckpointWords {
 
     private static String things(Kind kind, List<Change> changes) {
         boolean loose = kind == Kind.CONFIG || kind == Kind.CLUSTER;
-        String names = changes.stream().limit(NAMED)
-            .map(change -> loose ? settings(change) : change.entity().name()).collect(Collectors.joining(", "))
-            + (changes.size() <= NAMED ? "" : " and " + (changes.size() - NAMED) + " more");
+        List<String> named = changes.stream().limit(NAMED).map(change -> loose ? settings(change) : change.entity().name())
+            .toList();
+        String names = changes.size() <= NAMED ? English.and(named)
+            : English.list(named) + " and " + (changes.size() - NAMED) + " more";
         return loose ? names : kind + (changes.size() == 1 ? " " : "s ") + names;
     }
 

@@ -164,8 +164,8 @@ final class MissingMessages {
             .because(names.size() <= NAMED ? List.of() : List.of("Missing: " + OffsetWords.some(losses) + "."))
             .because(OffsetWords.meaning(names));
         if (losses == committed || losses == ifCrashed) {
-            assessment = assessment.because("A high watermark on disk shows that these offsets were committed, and later ones "
-                + "may have been. New messages reuse the lost offsets, so consumers can skip some.")
+            assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Later ones may "
+                + "have been committed too. New messages reuse the lost offsets, so consumers can skip some.")
                 .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
                     + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
                     "partition"))

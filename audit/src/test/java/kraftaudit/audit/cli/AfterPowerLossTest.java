@@ -75,7 +75,7 @@ class AfterPowerLossTest {
             Files.writeString(capture.resolve(node + "/data/replication-offset-checkpoint"), "0\n0\n");
         }
         String said = plan();
-        assertTrue(said.contains("Start nodes 1, 2 and 3, in any order. A plain start is safe"), said);
+        assertTrue(said.contains("Start nodes 1, 2 and 3, in any order. A normal start keeps every message"), said);
         assertFalse(said.contains("fix.sh"), said);
     }
 

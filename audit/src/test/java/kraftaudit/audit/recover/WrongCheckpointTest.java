@@ -46,7 +46,7 @@ class WrongCheckpointTest {
     @Test
     void isNamedIfThereIsNoBetterOne() throws Exception {
         String plan = loss("node1");
-        assertTrue(plan.contains("WRONG STATE: the newest checkpoint of node1 has lost users alice, bob"), plan);
+        assertTrue(plan.contains("WRONG STATE: the newest checkpoint of node1 has lost users alice and bob"), plan);
         String right = loss("node2");
         assertFalse(right.contains("WRONG STATE"), right);
     }
