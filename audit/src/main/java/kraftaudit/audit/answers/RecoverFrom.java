@@ -56,7 +56,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         // The other voters can have elected another leader, and gone on without what this one wrote.
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
-            .ifPresent(leader -> reasons.add("NOT YET: the last leader had the votes of only " + leader.granted() + " of the "
+            .ifPresent(leader -> reasons.add("NOT YET: the last leader in this copy had the votes of only " + leader.granted()
+                + " of the "
                 + leader.inForce().value().orElseThrow().ids().size() + " voters, and the others may have gone on without it"));
         BeyondCopies.of(history, recovery, names).ifPresent(sign -> reasons.add("NOT YET: " + sign));
         history.series().current().stream().filter(copy -> copy.held().firstBreak().isPresent()
