@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
@@ -58,7 +59,8 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         String copies = nodes.isEmpty() ? English.count(analysis.cluster().copies().size(), "copy") : "copies of "
             + String.join(", ", nodes);
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
-            analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes()),
+            analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes(),
+                Nodes.of(analysis)::brief),
             Stream.concat(brief.stream(), ofNodes.stream().skip(1)).toList(), ofNodes,
                 NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(

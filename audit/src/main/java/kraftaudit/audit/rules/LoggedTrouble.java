@@ -256,8 +256,8 @@ final class LoggedTrouble {
         List<Integer> ids = trouble.node().nodeId().stream().boxed().toList();
         Tale story = story(trouble);
         String details = story.rest().map(rest -> rest + " ").orElse("");
-        String trace = LogWords.exceptionBeyond(story.sentences(), cause).map(words -> " The exception is " + words + ".")
-            .orElse("");
+        String trace = LogWords.exceptionBeyond(story.sentences(), cause).filter(any -> cause.reason().isEmpty())
+            .map(words -> " The exception is " + words + ".").orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.health.Cause;
@@ -40,7 +41,7 @@ public final class RoutineWords {
             case BROKER_ADDED -> who + " joined";
             case BROKER_REMOVED -> who + " shut down and unregistered";
             default -> noun(routine.type()) + " of " + who;
-        } + effects(List.of(routine));
+        } + effects(List.of(routine), ids -> Names.nodes("broker", ids));
     }
 
     /**
@@ -49,11 +50,16 @@ public final class RoutineWords {
      * @param changes see {@link Journal#changes}
      */
     public static Optional<String> line(List<Incident> incidents, List<Change> changes) {
+        return line(incidents, changes, ids -> Names.nodes("broker", ids));
+    }
+
+    /** @param names says what to call some brokers */
+    public static Optional<String> line(List<Incident> incidents, List<Change> changes, Function<List<Integer>, String> names) {
         Map<Incident.Type, List<Incident>> alike = new EnumMap<>(Incident.Type.class);
         incidents.stream().filter(Incident::planned).forEach(one -> alike.computeIfAbsent(one.type(), type -> new ArrayList<>())
             .add(one));
         List<String> parts = new ArrayList<>();
-        alike.forEach((type, all) -> parts.add(counted(type, all) + effects(all)));
+        alike.forEach((type, all) -> parts.add(counted(type, all) + effects(all, names)));
         long deleted = changes.stream().filter(change -> change.entity().kind() == Kind.TOPIC
             && change.action() == Action.DELETED).count();
         if (deleted > 0) {
@@ -75,7 +81,7 @@ public final class RoutineWords {
         return type == Incident.Type.CATCH_UP ? "catch-up" : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static String effects(List<Incident> all) {
+    private static String effects(List<Incident> all, Function<List<Integer>, String> names) {
         Incident last = all.get(all.size() - 1);
         List<Episode> offline = over(all, Episode.Type.OFFLINE);
         List<Episode> below = over(all, Episode.Type.BELOW_MIN_ISR);
@@ -95,7 +101,7 @@ public final class RoutineWords {
         List<Integer> down = last.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted()
             .toList();
         if (last.lasts()) {
-            parts.add((down.isEmpty() ? "under way" : Names.nodes("broker", down) + " still down") + " at the end");
+            parts.add((down.isEmpty() ? "under way" : names.apply(down) + " still down") + " at the end");
         }
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }
