@@ -81,7 +81,7 @@ final class RepeatedTrouble {
         }
         return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
             + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
-            .because("Calls to the other nodes get through, which is enough to follow the metadata log.");
+            .because("A node can follow the metadata log even so, because for that only its own calls have to get through.");
     }
 
     private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {

@@ -69,8 +69,8 @@ public final class AbsenceWords {
             case FROZEN -> Optional.of(absence.lasts()
                 ? "The process of " + node + " still exists, but it has neither logged nor fetched anything since then."
                 : log + " shows no failed heartbeat until it was back.").filter(any -> reported.isEmpty());
-            case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but its requests failed (" + line
-                + ")") + " The others could still reach each other.");
+            case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but calls between it and other "
+                + "nodes failed (" + line + ")") + " The others could still reach each other.");
             case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their calls timed out ("
                 + line + ").");
             default -> Optional.empty();

@@ -14,6 +14,7 @@ import kraftaudit.replay.state.Origin;
 /** An incident as a headline, followed by the sentences that say when and why. */
 final class IncidentStory {
     static final String UNPROVEN = "The last records of the log may not have been committed.";
+    private static final String STILL_DOWN = " still down at the end of the log";
 
     private final Incident incident;
     private final Naming naming;
@@ -49,7 +50,7 @@ final class IncidentStory {
 
     private void sayWhoIsDown() {
         if (!down.isEmpty()) {
-            say(brokersAre() + " still down at the end of the log");
+            say(brokersAre() + STILL_DOWN);
         }
     }
 
@@ -101,13 +102,17 @@ final class IncidentStory {
     }
 
     private void withoutOutage() {
-        sayWhoIsDown();
         List<Absence> explained = causes.explained();
         long from = incident.began();
         // A broker is missed only some seconds after it went away. The last record of its controller comes just before that.
         boolean missedLate = from == incident.from().timestamp() && incident.of(Episode.Type.VOTER_DOWN).isEmpty()
             && explained.stream().anyMatch(absence -> absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN);
         String at = (missedLate || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
+        if (isAllAboutWhoIsDown(explained)) {
+            say(at + ", " + clauses.get(0) + ", and " + (down.size() == 1 ? "it is" : "they are") + STILL_DOWN);
+            return;
+        }
+        sayWhoIsDown();
         if (isState()) {
             say(IncidentCauses.joined(clauses) + (isLogEnd() ? ", " : ", starting ") + at);
         } else if (incident.type() == Incident.Type.ELECTION_STORM) {
@@ -122,6 +127,12 @@ final class IncidentStory {
             && !IncidentWords.isCut(incident)) {
             say("it was over after " + TimeWords.lasted(incident.lasted()));
         }
+    }
+
+    /** Whether it has one known cause, and that took down just the brokers that are down at the end. */
+    private boolean isAllAboutWhoIsDown(List<Absence> explained) {
+        boolean sameNodes = !down.isEmpty() && explained.stream().map(Absence::node).sorted().toList().equals(down);
+        return sameNodes && clauses.size() == 1 && causes.silence().isEmpty();
     }
 
     /** A controller that restarts ends a time without a leader, so that alone is no cause. */

@@ -61,7 +61,8 @@ class LoggedCausesTest {
     void aChangeOfTheLeaderCutsWhatOnlyItHad() throws Exception {
         JsonNode audit = audit(input("acks1-lost-in-leader-move"));
         assertEquals(List.of("UNCERTAIN NOT_SHOWN [2]"), typedDiagnoses(audit));
-        assertHas(first(audit, "summary"), "clicks-0 back by 50 offsets, to offset 40", "18:58:56", "acks=1");
+        assertHas(first(audit, "summary"), "clicks-0", "18:58:56", "acks=1");
+        assertHas(first(audit, "cause"), "50 offsets of clicks-0 (from offset 40)");
     }
 
     @Test

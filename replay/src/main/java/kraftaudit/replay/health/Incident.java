@@ -95,8 +95,8 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
     }
 
     /**
-     * When it began, in milliseconds since 1970. That is before its first record if a leader of the quorum went away: the next
-     * leader takes some seconds to miss it.
+     * When it began, in milliseconds since 1970. That can be before its first record, because the controller takes some
+     * seconds to miss a node.
      */
     public long began() {
         return absences.stream().filter(absence -> absence.cause().isShown() || absence.isStall()).mapToLong(Absence::from)

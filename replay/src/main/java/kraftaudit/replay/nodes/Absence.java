@@ -80,9 +80,13 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
     }
 
-    /** When it began. A leader was away from its last record on, and other nodes are only missed some seconds late. */
+    /**
+     * When it began: with the line that states a failure, or with a leader's last record. Other nodes are only missed some
+     * seconds late.
+     */
     public long from() {
-        return lostTerm.map(Term::last).orElse(notice.time());
+        long missed = lostTerm.map(Term::last).orElse(notice.time());
+        return ending.filter(Ending::isFailure).map(failure -> Math.min(failure.at().millis(), notice.time())).orElse(missed);
     }
 
     /** For how many milliseconds a leader stood still; empty unless both ends of that time are known. */

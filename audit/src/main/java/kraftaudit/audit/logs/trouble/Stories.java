@@ -69,8 +69,8 @@ public final class Stories {
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
         LogEvent first = events.get(0);
-        String when = first.first().isKnown() ? "at " + time(first.first()) + ", " : "";
-        return Tale.of("messages sent with acks=1 may be lost: " + when + node + " " + event(first))
+        return Tale.of("messages sent with acks=1 may be lost: " + node + " truncated "
+            + first.field(Field.PARTITION).orElse("a partition") + at(first.first()), "it " + event(first))
             .thenIf(events.size() > 1, "it logged " + English.count(events.size() - 1L, "more truncation"));
     }
 
