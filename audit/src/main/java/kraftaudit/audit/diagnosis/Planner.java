@@ -143,7 +143,8 @@ final class Planner {
     private List<Integer> impliedStarts() {
         List<Integer> starts = new ArrayList<>(nodesOf(Type.KEEP_DOWN).toList());
         boolean startsAny = Stream.concat(nodesOf(Type.START), starts.stream()).anyMatch(node -> !held.contains(node));
-        boolean onlyStartIsLeft = held.isEmpty() && !nodes.shutDown().isEmpty() && nodes.examined().containsAll(nodes.shutDown());
+        List<Integer> brokers = nodes.shutDown().stream().filter(nodes.brokers()::contains).toList();
+        boolean onlyStartIsLeft = held.isEmpty() && !brokers.isEmpty() && nodes.examined().containsAll(brokers);
         if (startsAny || onlyStartIsLeft || has(Type.ADMINISTER) && nodes.quorum().hasNoLeader()) {
             starts.addAll(nodes.shutDown());
             starts.addAll(nodes.quorum().down());

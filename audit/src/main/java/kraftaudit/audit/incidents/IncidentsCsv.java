@@ -8,7 +8,7 @@ import kraftaudit.audit.report.Cells;
 public final class IncidentsCsv {
     public static final List<String> HEADER = List.of("cluster_id", "rank", "kind", "planned", "from", "until", "from_offset",
         "until_offset", "status", "brokers", "partitions_offline", "partitions_below_min_isr", "unclean_leaders", "summary",
-        "last_leaders_returned", "ended_by", "causes");
+        "last_leaders_returned", "ended_by", "causes", "began");
 
     private IncidentsCsv() {
     }
@@ -24,7 +24,7 @@ public final class IncidentsCsv {
                     .number(row.partitionsOffline()).number(row.partitionsBelowMinIsr()).number(row.uncleanLeaders())
                     .text(row.summary()).number(row.lastLeadersReturned()).text(row.endedBy())
                     .text(row.causes().stream().map(cause -> cause.summary().replace(';', ',') + " (" + cause.file() + ":"
-                        + cause.line() + ")").collect(Collectors.joining(";"))).end();
+                        + cause.line() + ")").collect(Collectors.joining(";"))).text(row.began()).end();
             }
         }
         return cells.toString();

@@ -32,6 +32,7 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
      * @param uncleanLeaders partitions that elected a replica that was, or may have been, out of sync
      * @param before         what changed shortly before
      * @param causes         what the text logs of its nodes state
+     * @param began          when its node went away, if the files show that; otherwise the same as {@code from}
      */
     public record IncidentEntry(int rank, Incident.Type kind, boolean planned, Optional<String> from, Optional<String> until,
         long fromOffset,
@@ -39,7 +40,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
         int uncleanLeaders,
         String summary, int lastLeadersReturned, Optional<String> endedBy, Optional<String> trigger, List<TopicReach> offline,
         List<TopicReach> belowMinIsr,
-        List<TopicReach> unclean, List<EarlierChange> before, Optional<String> messages, List<LoggedCause> causes) {
+        List<TopicReach> unclean, List<EarlierChange> before, Optional<String> messages, List<LoggedCause> causes,
+        Optional<String> began) {
     }
 
     /** @param topic null if no copy has the name */
@@ -79,7 +81,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
             ChangeSentences.of(change))).toList(),
             incident.unclean().isEmpty() ? Optional.empty() : Optional.of(LossWords.of(incident, cluster.replicas())),
             StatedCause.of(incident).stream().map(cause -> new LoggedCause(cause.node(),
-                Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList());
+                Times.iso(cause.time().millis()), cause.summary(), cause.line().file(), cause.line().number())).toList(),
+            Times.iso(incident.began()));
     }
 
     private static List<TopicReach> topics(Reach reach) {

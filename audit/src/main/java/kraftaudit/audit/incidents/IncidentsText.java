@@ -1,5 +1,6 @@
 package kraftaudit.audit.incidents;
 
+import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
@@ -48,16 +49,19 @@ public final class IncidentsText {
             + IncidentWords.summary(routine)));
     }
 
-    /** What happened to nodes without leaving a record, so that it is in no incident. */
+    /** What happened to nodes without leaving a record, so that it is in no incident or passes for routine. */
     public static void writeUnrecorded(Page page, Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
-        List<Absence> absences = Histories.of(analysis).unrecorded(nodes.all());
-        if (!absences.isEmpty()) {
-            page.heading("Shown by the text logs, but not by the metadata log");
+        List<String> lines = new ArrayList<>();
+        for (Absence absence : Histories.of(analysis).unrecorded(nodes.all())) {
+            lines.add("at " + TimeWords.second(absence.from()) + ", " + AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
+                + (absence.lasts() ? ", and it is not back" : ""));
         }
-        for (Absence absence : absences) {
-            page.line(2, 4, TimeWords.second(absence.from()) + "  " + AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
-                + (absence.lasts() ? ", and is not back" : ""));
+        analysis.incidents().stream().filter(Incident::planned).flatMap(routine -> routine.absences().stream())
+            .flatMap(absence -> StatedCause.failedStart(absence).stream()).forEach(failed -> lines.add(failed.words()));
+        if (!lines.isEmpty()) {
+            page.heading("Shown by the text logs, but not by the metadata log");
+            lines.stream().distinct().forEach(line -> page.line(2, 4, IncidentWords.sentence(line)));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.reader.node.NodeCopy;
@@ -24,7 +25,7 @@ import kraftaudit.replay.state.Kind;
  * The nodes of a cluster as a plan needs them: their roles, and which are down.
  *
  * @param all      the voters, the brokers and every node with a copy
- * @param shutDown the brokers that a planned shutdown has left down
+ * @param shutDown the brokers that a planned shutdown has left down, and the controllers whose text logs end with one
  * @param examined the brokers whose partition folders were examined
  */
 public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all, Map<Integer, Liveness> states,
@@ -48,7 +49,11 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
         List<Integer> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.BROKER_DOWN).stream())
             .filter(down -> down.lasts() && down.began().type() != Cause.Type.REGISTERED).map(Episode::node).toList();
-        return new Nodes(quorum, brokers, all, states(all, analysis.replicas()::liveness), shutDown, examined);
+        List<Integer> controllers = quorum.voters().stream().filter(id -> !brokers.contains(id))
+            .filter(id -> analysis.replicas().liveness(id) != Liveness.RUNNING && Histories.of(analysis).node(id).isLeftStopped())
+            .toList();
+        return new Nodes(quorum, brokers, all, states(all, analysis.replicas()::liveness), union(List.of(shutDown, controllers)),
+            examined);
     }
 
     /** The cluster as the model of a restart sees it. Worked out once for each analysis. */

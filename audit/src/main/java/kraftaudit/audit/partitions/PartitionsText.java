@@ -141,12 +141,12 @@ public final class PartitionsText {
             .orElse("not in the metadata"));
         for (Episode election : elections(outlook)) {
             MessageLoss loss = analysis.replicas().loss(election);
+            boolean open = loss.atMost().isEmpty() && loss.holder().isEmpty() && loss.epochStart().isPresent()
+                && analysis.replicas().dropped(election).isEmpty();
             page.line(2, 4, "Unclean election of broker " + election.node() + " at "
                 + TimeWords.second(election.from().timestamp())
-                + ": " + LossWords.of(List.of(loss)) + "." + (loss.atMost().isEmpty() && loss.holder().isEmpty()
-                    && loss.epochStart().isPresent() ? " Any loss began at offset " + loss.epochStart().getAsLong()
-                    + " or before."
-                    : ""));
+                + ": " + LossWords.of(List.of(election), analysis.replicas()) + "."
+                + (open ? " Any loss began at offset " + loss.epochStart().getAsLong() + " or before." : ""));
         }
         List<String> dropped = LossWords.dropped(analysis.textLogs().nodes().stream().flatMap(log -> log.truncations().stream())
             .filter(cut -> cut.partition().equals(outlook.name())).toList());

@@ -125,7 +125,7 @@ final class HistoryHtml {
             for (Episode election : incident.of(Episode.Type.UNCLEAN_ELECTION)) {
                 String partition = election.partition().orElseThrow().name();
                 listed.add(partition);
-                String messages = analysis.replicas().areExamined() ? LossWords.of(List.of(analysis.replicas().loss(election)))
+                String messages = analysis.replicas().areExamined() ? LossWords.of(List.of(election), analysis.replicas())
                     : "unknown without the partition folders";
                 rows.add(List.of(partition, When.text(election.from().timestamp()),
                     "unclean election of broker " + election.node(), messages));

@@ -192,14 +192,14 @@ final class IncidentAssessments {
         if (incident.type() == Incident.Type.UNEXPLAINED_RESTART && !isLeftDown()) {
             return actions;
         }
-        List<Integer> failed = nodes(down.stream().filter(Episode::isFailure).toList());
-        if (!failed.isEmpty()) {
-            findCauses(actions, failed);
-        }
+        List<Absence> away = incident.absences().stream().filter(Absence::lasts).toList();
+        findCauses(actions, nodes(down.stream().filter(Episode::isFailure).toList()), away);
+        List<Integer> running = away.stream().filter(Absence::isUnheard).map(Absence::node).toList();
         List<Integer> voters = nodes(incident.of(Episode.Type.VOTER_DOWN));
         List<Integer> needed = Stream.of(nodes(down).stream(), awaited(), voters.stream()).flatMap(ids -> ids).distinct()
             .toList();
-        add(actions, Type.START, needed, lasting(Episode.Type.OFFLINE).isEmpty() ? ""
+        List<Integer> stopped = needed.stream().filter(node -> !running.contains(node)).toList();
+        add(actions, Type.START, stopped, lasting(Episode.Type.OFFLINE).isEmpty() ? ""
             : "Kafka then elects leaders for the offline partitions by itself, so do not force an unclean election.");
         List<Integer> withoutDirectory = incident.episodes().stream()
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
@@ -225,11 +225,14 @@ final class IncidentAssessments {
         return actions;
     }
 
-    private void findCauses(List<Action> actions, List<Integer> failed) {
-        Set<Integer> stated = new HashSet<>(explained.get());
-        for (Absence absence : incident.absences()) {
-            if (absence.lasts() && (absence.isUnheard() || absence.cause() == CauseKind.KILLED)) {
+    /** @param away the absences that last */
+    private void findCauses(List<Action> actions, List<Integer> failed, List<Absence> away) {
+        Set<Integer> stated = new HashSet<>(failed.isEmpty() ? Set.of() : explained.get());
+        for (Absence absence : away) {
+            if (absence.isUnheard() || absence.cause() == CauseKind.KILLED) {
                 add(actions, Type.CHECK, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
+                stated.add(absence.node());
+            } else if (absence.cause() == CauseKind.STOPPED) {
                 stated.add(absence.node());
             }
         }

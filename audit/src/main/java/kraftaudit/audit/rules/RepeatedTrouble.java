@@ -145,7 +145,8 @@ final class RepeatedTrouble {
         List<String> items = new ArrayList<>();
         for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
             String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
-            items.add((ofOneNode ? "" : "to " + nodes.name(List.of(absence.node())) + " ") + "at " + time);
+            items.add((ofOneNode ? "" : "to " + nodes.name(List.of(absence.node())) + " ")
+                + (absence.isMissedLate() ? "at or before " : "at ") + time);
         }
         if (absences.size() > LISTED) {
             items.add(Names.count(absences.size() - (long) LISTED, "more time"));

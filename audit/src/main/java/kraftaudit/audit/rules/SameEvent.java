@@ -54,13 +54,23 @@ final class SameEvent {
         analysis = input.analysis();
         this.nodes = nodes;
         Histories histories = Histories.of(analysis);
-        isAnyNodeDown = nodes.quorum().electionsFail() || !nodes.quorum().down().isEmpty()
-            || nodes.all().stream().map(histories::node).anyMatch(NodeHistory::isAway);
+        isAnyNodeDown = nodes.quorum().electionsFail() || nodes.quorum().isDeserted() || !nodes.quorum().down().isEmpty()
+            || nodes.all().stream().map(histories::node).anyMatch(NodeHistory::isAway)
+            || LoggedTrouble.all(input).stream().anyMatch(trouble -> isDown(trouble, input));
         isFormerLeaderOutOfReach = histories.lostLeads().stream().map(histories::reach).anyMatch(Reachability.BROKEN::equals);
         for (Incident incident : analysis.unplanned()) {
-            StatedCause.of(incident)
+            StatedCause.of(incident).stream().filter(cause -> !killedOthers(incident, cause.node()))
                 .forEach(cause -> incidents.computeIfAbsent(cause.line(), line -> new ArrayList<>()).add(incident));
         }
+    }
+
+    /** The error of one node must not stand for an incident in which others were killed. */
+    private static boolean killedOthers(Incident incident, int node) {
+        return incident.absences().stream().anyMatch(absence -> absence.node() != node && absence.cause() == CauseKind.KILLED);
+    }
+
+    private static boolean isDown(LogTrouble trouble, ClusterInput input) {
+        return trouble.kind() == LogTrouble.Kind.DOWN && !LogTrouble.isOutdated(input.cluster(), trouble.node());
     }
 
     /** The root causes under which the other rules report it. */

@@ -101,8 +101,7 @@ final class UncleanElections {
     private Assessment assess(Urgency urgency, List<Episode> elections) {
         List<String> partitions = partitions(elections);
         long time = elections.get(0).from().timestamp();
-        String cost = analysis.replicas().areExamined() ? LossWords.of(elections.stream().map(analysis.replicas()::loss).toList())
-            : "only the partition folders can show how many messages were lost";
+        String cost = LossWords.of(elections, analysis.replicas());
         if (urgency == Urgency.OVER) {
             return Assessment.of(urgency, incident, IncidentWords.sentence(election(elections) + ", but " + cost))
                 .as(Assessment.Role.CONSEQUENCE).affecting(partitions);

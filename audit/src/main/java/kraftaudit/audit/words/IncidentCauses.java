@@ -11,6 +11,7 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /** What set an incident off, as clauses without a full stop. */
@@ -122,7 +123,10 @@ record IncidentCauses(Incident incident, Naming naming) {
     }
 
     private List<Episode> failures() {
-        return incident.episodes().stream().filter(Episode::isFailure).toList();
+        Set<Origin> shutdowns = incident.absences().stream().filter(absence -> absence.cause() == CauseKind.STOPPED)
+            .map(absence -> absence.notice().at()).collect(Collectors.toSet());
+        return incident.episodes().stream().filter(episode -> episode.isFailure() && !shutdowns.contains(episode.from()))
+            .toList();
     }
 
     private Stream<Cause> triggers() {
@@ -164,15 +168,20 @@ record IncidentCauses(Incident incident, Naming naming) {
         return words.toString();
     }
 
-    /** A shutdown says all there is to say about why a voter's log ends. */
+    /** A known cause says all there is to say about why a voter's log ends. */
     private List<String> whyVotersAreBehind() {
         List<Integer> stopped = incident.absences().stream().filter(Absence::beginsWithShutdown).map(Absence::node).sorted()
             .toList();
-        if (!stopped.isEmpty() && stopped.size() == incident.episodes().size()) {
-            return List.of(naming.of("controller", stopped)
-                + Names.verb(stopped.size(), "was shut down, and is", "were shut down, and are") + " not back in the quorum");
+        int count = incident.episodes().size();
+        String notBack = count == 1 ? ", and it is not back in the quorum" : ", and they are not back in the quorum";
+        if (stopped.size() == count) {
+            return List.of(naming.of("controller", stopped) + Names.verb(count, "was", "were") + " shut down" + notBack);
         }
-        return Stream.concat(told(Stream.empty()).stream(), voters().stream()).toList();
+        List<String> told = told(Stream.empty());
+        if (told.size() == 1 && explained().size() == count && incident.of(Episode.Type.VOTER_DOWN).size() == count) {
+            return List.of(told.get(0) + notBack);
+        }
+        return Stream.concat(told.stream(), voters().stream()).toList();
     }
 
     /** How far the logs of some voters are behind. */

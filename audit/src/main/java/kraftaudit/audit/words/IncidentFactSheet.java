@@ -34,7 +34,8 @@ public final class IncidentFactSheet {
         facts.add(incident.lasts() ? List.of("Not over", "it had lasted " + TimeWords.lasted(incident.lasted())
             + " by the end of the log")
             : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + ", after "
-            + IncidentWords.duration(incident) + ": " + IncidentWords.end(incident)));
+            + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + TimeWords.lasted(incident.lasted()) + ": "
+            + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
         if (incident.before().size() > most) {
             before.add("and " + Names.count(incident.before().size() - most, "more change"));
@@ -54,7 +55,8 @@ public final class IncidentFactSheet {
         };
         String time = TimeWords.second(incident.began());
         if (time.equals(TimeWords.second(from.timestamp()))) {
-            return (from.checkpoint() ? "before " : "") + time + ", " + record;
+            String before = incident.beganEarlier() ? "at or before " : "";
+            return (from.checkpoint() ? "before " : before) + time + ", " + record;
         }
         return time + " (first recorded at " + TimeWords.second(from.timestamp(), incident.began()) + ", " + record + ")";
     }

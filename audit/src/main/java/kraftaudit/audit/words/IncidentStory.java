@@ -2,18 +2,20 @@ package kraftaudit.audit.words;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.state.Origin;
 
 /** An incident as a headline, followed by the sentences that say when and why. */
 final class IncidentStory {
     static final String UNPROVEN = "The last records of the log may not have been committed.";
+    /** Nodes that fail together are missed within this time. */
+    private static final long TOGETHER_MS = 3_000;
     private static final String STILL_DOWN = " still down at the end of the log";
 
     private final Incident incident;
@@ -104,18 +106,17 @@ final class IncidentStory {
     private void withoutOutage() {
         List<Absence> explained = causes.explained();
         long from = incident.began();
-        // A broker is missed only some seconds after it went away. The last record of its controller comes just before that.
-        boolean missedLate = from == incident.from().timestamp() && incident.of(Episode.Type.VOTER_DOWN).isEmpty()
-            && explained.stream().anyMatch(absence -> absence.notice().type() != Notice.Type.CONTROLLED_SHUTDOWN);
-        String at = (missedLate || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
+        String at = (incident.beganEarlier() || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
         if (isAllAboutWhoIsDown(explained)) {
-            say(at + ", " + clauses.get(0) + ", and " + (down.size() == 1 ? "it is" : "they are") + STILL_DOWN);
+            boolean running = explained.stream().allMatch(Absence::isUnheard);
+            say(at + ", " + clauses.get(0) + ", and " + (down.size() == 1 ? "it is" : "they are")
+                + (running ? " still fenced at the end of the log" : STILL_DOWN));
             return;
         }
         sayWhoIsDown();
         if (isState()) {
             say(IncidentCauses.joined(clauses) + (isLogEnd() ? ", " : ", starting ") + at);
-        } else if (incident.type() == Incident.Type.ELECTION_STORM) {
+        } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
@@ -133,6 +134,12 @@ final class IncidentStory {
     private boolean isAllAboutWhoIsDown(List<Absence> explained) {
         boolean sameNodes = !down.isEmpty() && explained.stream().map(Absence::node).sorted().toList().equals(down);
         return sameNodes && clauses.size() == 1 && causes.silence().isEmpty();
+    }
+
+    /** Whether one time cannot stand for all its causes. */
+    private boolean isSeries() {
+        LongSummaryStatistics times = incident.absences().stream().mapToLong(Absence::from).summaryStatistics();
+        return clauses.size() > 1 || times.getCount() > 1 && times.getMax() - times.getMin() > TOGETHER_MS;
     }
 
     /** A controller that restarts ends a time without a leader, so that alone is no cause. */

@@ -205,8 +205,11 @@ public final class IncidentWords {
 
     /** How long it lasted, or {@code ONGOING}. */
     public static String duration(Incident incident) {
-        return incident.lasts() ? "ONGOING" : TimeWords.lasted(incident.lasted())
-            + (isCut(incident) || incident.from().checkpoint() ? "+" : "");
+        return incident.lasts() ? "ONGOING" : TimeWords.lasted(incident.lasted()) + (mayBeLonger(incident) ? "+" : "");
+    }
+
+    static boolean mayBeLonger(Incident incident) {
+        return isCut(incident) || incident.from().checkpoint() || incident.beganEarlier();
     }
 
     /** Such as {@code 4 min before: topic orders: retention.ms 1 → 2}, the most closely related first. */

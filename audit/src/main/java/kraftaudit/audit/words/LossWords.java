@@ -18,7 +18,11 @@ public final class LossWords {
 
     /** What the unclean elections of an incident cost. */
     public static String of(Incident incident, Replicas replicas) {
-        List<Episode> elections = incident.of(Episode.Type.UNCLEAN_ELECTION);
+        return of(incident.of(Episode.Type.UNCLEAN_ELECTION), replicas);
+    }
+
+    /** What some unclean elections cost, from the partition folders and the text logs together. */
+    public static String of(List<Episode> elections, Replicas replicas) {
         List<MessageLoss> losses = elections.stream().map(replicas::loss).toList();
         List<String> dropped = dropped(elections.stream().flatMap(election -> replicas.dropped(election).stream()).toList());
         if (!dropped.isEmpty() && losses.stream().allMatch(loss -> loss.atLeast() == 0 && loss.atMost().isEmpty())) {

@@ -90,7 +90,35 @@ class EndStateTest {
         assertEquals("DOWN KILLED [1,2]", typedDiagnoses(audit).get(0));
         assertHas(first(audit, "summary"), "The quorum has no leader");
         assertHas(Ran.run("incidents", nodes).flat(), "Began 2026-12-28 06:47:06Z", "after 19 s", "Began 2026-12-28 06:48:00Z",
-            "06:48:37Z node 1 was killed", "06:48:37Z node 2 was killed");
+            "06:48:37Z, node 1 was killed", "06:48:37Z, node 2 was killed");
+    }
+
+    /** Kafka 3.9.1. Only the link from broker 11 to the controllers was cut, and controller 3 went on leading. */
+    @Test
+    void aBrokerThatIsCutOffNeedsNoStartAndBlamesNobody() throws Exception {
+        String nodes = input("broker-cut-off");
+        JsonNode audit = audit(nodes);
+        assertEquals("DOWN CUT_OFF [11]", typedDiagnoses(audit).get(0));
+        assertFalse(audit.get("plan").findValuesAsText("action").contains("START"), audit::toString);
+        assertFalse(Ran.run("logs", nodes).flat().contains("is down or cut off"));
+    }
+
+    /**
+     * Kafka 3.9.1. Broker 12 lost a log directory at 08:41:44. Controller 3 was killed at 08:43:39, and broker 12, which led
+     * nothing, at 08:44:29 and 08:45:07.
+     */
+    @Test
+    void aKillIsNeitherRoutineNorPartOfEarlierTrouble() throws Exception {
+        String nodes = input("idle-broker-killed");
+        assertEquals("DOWN NOT_SHOWN [12]", typedDiagnoses(audit(nodes)).get(0));
+        assertHas(Ran.run("incidents", nodes).flat(), "Broker 12 lost a log directory. Began", "Nodes 3 and 12 were killed.",
+            "Node 12 failed to start at 2026-12-28 08:42:30Z");
+    }
+
+    /** Kafka 3.9.1, after SIGTERM for three controllers and two brokers. Only the brokers leave a file that says so. */
+    @Test
+    void controllersThatWereShutDownStartWithTheBrokers() throws Exception {
+        assertHas(audit(input("all-shut-down")).get("plan").toString(), "Start controllers 1, 2 and 3 and brokers 11 and 12");
     }
 
     @Test

@@ -133,6 +133,16 @@ class OddTextLogsTest {
     }
 
     @Test
+    void aWaitEndsWhenTheLeaderIsFound() throws IOException {
+        String waiting = "INFO [MetadataLoader id=1] initializeNewPublishers: the loader is still catching up because we still "
+            + "don't know the high water mark yet. (org.apache.kafka.image.loader.MetadataLoader)";
+        String found = "INFO [RaftManager id=1] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=35, leader=3) "
+            + "(org.apache.kafka.raft.QuorumState)";
+        Ran ran = logs(running("02:00:00", 1) + at("02:00:11", waiting) + at("02:00:40", found) + at("02:00:41", waiting));
+        assertFalse(ran.flat().contains("unresolved problem"), ran.out());
+    }
+
+    @Test
     void textStaysText() throws Exception {
         String log = running("02:00:00", 1) + at("02:00:01",
             "INFO Principal = User:\u202e$(reboot) is Denied operation = READ from "

@@ -103,6 +103,12 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
             .reduce(from().timestamp(), Math::min);
     }
 
+    /** Whether the files show a failure, but only the time at which it was noticed. */
+    public boolean beganEarlier() {
+        return absences.stream().filter(absence -> absence.cause().isShown())
+            .anyMatch(absence -> absence.isMissedLate() && absence.from() == began());
+    }
+
     /** For how many milliseconds it lasted from when it {@link #began}. */
     public long lasted() {
         return began() < 0 ? 0 : Math.max(0, until.timestamp() - began());

@@ -74,7 +74,7 @@ public final class Incidents {
         Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
             new Intent(history, quorum, absences.terms(), notices), notices);
         incidents.brokersAndPartitions(health);
-        quorum.forEach(incidents::ofQuorum);
+        quorum.stream().map(notices::decided).forEach(incidents::ofQuorum);
         return incidents.ranked();
     }
 
@@ -146,7 +146,7 @@ public final class Incidents {
         flaps.addAll(flaps(downs));
         List<EpisodeGroup> lagging = new ArrayList<>();
         for (EpisodeGroup group : downs) {
-            if (intent.isStillUnheard(group.down())) {
+            if (intent.isStillGone(group.down())) {
                 troubles.add(group);
             } else if (Routine.isHarmless(group, end) && !flaps.contains(group)) {
                 harmless.add(group);
@@ -250,7 +250,8 @@ public final class Incidents {
 
     /** A node that was killed during planned work is no part of it. */
     private void addWithIntent(Incident.Type type, EpisodeGroup group) {
-        Predicate<Episode> abrupt = type == Incident.Type.RESTART ? intent.abruptIn(group) : episode -> false;
+        boolean hasStops = type == Incident.Type.RESTART || type == Incident.Type.BROKER_REMOVED;
+        Predicate<Episode> abrupt = hasStops ? intent.abruptIn(group) : episode -> false;
         if (!group.any(abrupt)) {
             found.add(facts.incident(withIntent(type, group), group));
             return;
@@ -282,7 +283,8 @@ public final class Incidents {
         for (EpisodeGroup group : EpisodeGroup.byTime(troubles)) {
             int broker = group.episodes().get(0).trigger().node();
             EpisodeGroup same = lastOfBroker.get(broker);
-            boolean repeats = flaps.contains(group) || group.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
+            boolean failsAgain = flaps.contains(group) && same != null && same.any(intent::isFailure);
+            boolean repeats = failsAgain || group.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
             if (same != null && repeats && group.from() - same.latestStart() <= Thresholds.SERIES) {
                 last = same;
                 last.addAll(group);
@@ -299,11 +301,11 @@ public final class Incidents {
     }
 
     /** The failures that are part of a series of one broker. */
-    private static Set<EpisodeGroup> flaps(List<EpisodeGroup> downs) {
+    private Set<EpisodeGroup> flaps(List<EpisodeGroup> downs) {
         Set<EpisodeGroup> flaps = new HashSet<>();
         Map<Integer, List<EpisodeGroup>> series = new HashMap<>();
         for (EpisodeGroup group : downs) {
-            if (group.down().isFailure()) {
+            if (intent.isFailure(group.down())) {
                 List<EpisodeGroup> own = series.computeIfAbsent(group.down().node(), broker -> new ArrayList<>());
                 if (!own.isEmpty() && group.from() - own.get(own.size() - 1).from() > Thresholds.SERIES) {
                     own.clear();
@@ -317,13 +319,13 @@ public final class Incidents {
         return flaps;
     }
 
-    private static Incident.Type typeOf(EpisodeGroup group) {
+    private Incident.Type typeOf(EpisodeGroup group) {
         Map<Integer, Integer> failures = new HashMap<>();
         if (group.has(Episode.Type.UNCLEAN_ELECTION)) {
             return Incident.Type.UNCLEAN_ELECTION;
         } else if (group.any(episode -> episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)) {
             return Incident.Type.LOG_DIRECTORY_FAILED;
-        } else if (group.any(episode -> episode.isFailure() && failures.merge(episode.node(), 1,
+        } else if (group.any(episode -> intent.isFailure(episode) && failures.merge(episode.node(), 1,
             Integer::sum) >= Thresholds.FLAPS)) {
             return Incident.Type.BROKER_FLAPPING;
         } else if (group.has(Episode.Type.OFFLINE)) {

@@ -66,9 +66,14 @@ final class Intent {
         return episode.trigger().node() == stop.node() && episode.trigger().at().equals(stop.from());
     }
 
-    /** The fencing of a broker that leads nothing looks like a shutdown, even if the broker froze or was cut off. */
-    boolean isStillUnheard(Episode down) {
-        return down.lasts() && notices.absence(down).filter(Absence::isUnheard).isPresent();
+    /** The fencing of a broker that leads nothing looks like a shutdown, even if the broker was killed, froze or was cut off. */
+    boolean isStillGone(Episode down) {
+        return down.lasts() && (notices.absence(down).filter(Absence::isSilent).isPresent() || notices.lacksShutdown(down));
+    }
+
+    /** Whether a broker went down, and neither the metadata log nor its text log shows a shutdown. */
+    boolean isFailure(Episode down) {
+        return down.isFailure() && notices.absence(down).filter(absence -> absence.cause() == CauseKind.STOPPED).isEmpty();
     }
 
     /** Several nodes, each back before the next one left. */

@@ -53,6 +53,19 @@ final class Notices {
             new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode)))));
     }
 
+    /** See {@link Absences#lacksShutdown}. */
+    boolean lacksShutdown(Episode down) {
+        return down.isFailure() && absence(down).map(Absence::notice).filter(absences::lacksShutdown).isPresent();
+    }
+
+    /** The history of a voter can show that it is gone, where its copy alone could also be an early one. */
+    Episode decided(Episode episode) {
+        if (episode.type() == Episode.Type.VOTER_ENDS_EARLY && absence(episode).filter(Absence::isSilent).isPresent()) {
+            return Episode.ofNode(Episode.Type.VOTER_DOWN, episode.node(), episode.amount(), episode.began(), episode.ended());
+        }
+        return episode;
+    }
+
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */
     List<Absence> absences(List<Episode> episodes) {
         List<Episode> ofNodes = episodes.stream().filter(episode -> episode.partition().isEmpty()).toList();

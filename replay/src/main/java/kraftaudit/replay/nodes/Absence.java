@@ -69,6 +69,18 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.FROZEN || cause == CauseKind.CUT_OFF || cause == CauseKind.SLOW_NETWORK;
     }
 
+    /** Whether it has failed while its text log shows no end of the process: it is unheard, or refuses connections. */
+    public boolean isSilent() {
+        return isUnheard() || cause == CauseKind.KILLED && calls.isPresent();
+    }
+
+    /** Whether it began some time before {@link #from}, because nothing dates it but the moment when it was missed. */
+    public boolean isMissedLate() {
+        boolean byOthers = notice.isOfFencing() || notice.type() == Notice.Type.NEW_CONTROLLER;
+        return byOthers && notice.type() != Notice.Type.CONTROLLED_SHUTDOWN && from() == notice.time()
+            && cause != CauseKind.STOPPED;
+    }
+
     /** Whether the node's text log shows a shutdown at the very time when it began. */
     public boolean beginsWithShutdown() {
         return cause == CauseKind.STOPPED

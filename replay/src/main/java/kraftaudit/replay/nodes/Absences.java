@@ -66,6 +66,14 @@ public final class Absences {
         return stalls.byNetwork(open, time).filter(any -> hadLeader).orElse(open).blame();
     }
 
+    /** Whether a broker's files end just before it was fenced, and its text log shows that it had not begun to shut down. */
+    public boolean lacksShutdown(Notice notice) {
+        Optional<Sighting> seen = Optional.ofNullable(sightings.get(notice.node()))
+            .filter(last -> last.time() < notice.time() && notice.time() - last.time() <= FENCED_WITHIN_MS);
+        return seen.isPresent() && told(notice).anyMatch(log -> log.current().filter(Missing::serves)
+            .filter(process -> process.startSeen() && process.first().millis() < notice.time()).isPresent());
+    }
+
     /** What became of a node at the end of its own copy, if the files show that it went away. */
     Optional<Absence> atEnd(int node) {
         return Optional.ofNullable(sightings.get(node))

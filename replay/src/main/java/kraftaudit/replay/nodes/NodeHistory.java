@@ -87,8 +87,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
      * been ended to take the copy.
      */
     public Optional<Absence> failure() {
-        return last.filter(absence -> !disk.isShown())
-            .filter(absence -> absence.isUnheard() || absence.cause() == CauseKind.KILLED && absence.calls().isPresent());
+        return last.filter(absence -> !disk.isShown() && absence.isSilent());
     }
 
     /** Whether its text log ends with a shutdown. */

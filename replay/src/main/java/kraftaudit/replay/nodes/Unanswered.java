@@ -43,7 +43,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
         long end = logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).max().orElseThrow();
         SortedMap<Integer, Failures> calls = new TreeMap<>();
         for (NodeLog other : logs.nodes()) {
-            if (other.nodeId().isPresent() && other.last().utc().isPresent()) {
+            if (other.nodeId().isPresent() && other.last().utc().isPresent() && !failedEarlier(other, node, since)) {
                 Stream.concat(refusals(node, other), spells(node, other, end))
                     .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
                     .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
@@ -51,6 +51,13 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
         }
         return calls.values().stream().findFirst().map(first -> new Unanswered(since,
             Math.max(since.millis(), first.first().millis()), List.copyOf(calls.keySet()), first.line()));
+    }
+
+    /** If the calls of a node were already failing while the other still logged, the trouble is not that it fell silent. */
+    private static boolean failedEarlier(NodeLog caller, int node, LogTime since) {
+        return caller.failedCalls().stream().anyMatch(failed -> failed.peer() == node
+            && since.millis() - failed.first().millis() > Contacts.SENT_AFTER_MS
+            && failed.last().millis() - since.millis() > RETRY_MS);
     }
 
     private static Stream<Failures> refusals(int node, NodeLog caller) {

@@ -49,6 +49,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     private static final long RECENT = 60_000;
     /** A node that has waited for the quorum this long is stuck. */
     private static final long STUCK = 20_000;
+    private static final long MOMENT = 2_000;
     /** Most elections succeed within three attempts. */
     private static final int LONG_CAMPAIGN = 10;
     /** No time zone is further behind UTC. */
@@ -366,15 +367,22 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .filter(event -> remedies.of(node, event).isEmpty()).toList();
         boolean startHangs = process.startSeen() && process.ready().isEmpty()
             && process.last().millis() - process.first().millis() > STUCK;
-        boolean noLeader = recent.stream().anyMatch(event -> event.is("NO_HIGH_WATERMARK")
-            && process.last().millis() - event.last().millis() < 2000
-            && event.last().millis() - Math.max(event.first().millis(), process.first().millis()) > STUCK);
+        boolean noLeader = waitsForLeader(process, recent);
         if (!blockers.isEmpty()) {
             return blockers;
         }
         List<String> reasons = startHangs || noLeader ? REASONS_TO_WAIT : List.of();
         return reasons.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
             .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> campaign(recent));
+    }
+
+    /** The wait for a high watermark ends a moment after a leader is found. */
+    private static boolean waitsForLeader(KafkaProcess process, List<LogEvent> recent) {
+        long found = recent.stream().filter(event -> event.is("FOUND_LEADER")).mapToLong(event -> event.last().millis()).max()
+            .orElse(0);
+        return recent.stream().filter(event -> event.is("NO_HIGH_WATERMARK"))
+            .filter(event -> process.last().millis() - event.last().millis() < MOMENT && event.last().millis() - found > MOMENT)
+            .anyMatch(event -> event.last().millis() - Math.max(event.first().millis(), process.first().millis()) > STUCK);
     }
 
     /** Many elections in a row, after which the node has found no leader. */

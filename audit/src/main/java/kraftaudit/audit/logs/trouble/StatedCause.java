@@ -3,6 +3,7 @@ package kraftaudit.audit.logs.trouble;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogEvent;
@@ -33,12 +34,15 @@ public record StatedCause(int node, LogTime time, String summary, LogLine line) 
             "node " + node + " reported at " + LogWords.time(event.first()) + ": " + LogWords.event(event), event.line())));
         absence.ending().filter(ending -> ending.kind() == Ending.Kind.VANISHED || ending.stated().isPresent())
             .ifPresent(ending -> causes.add(of(node, ending, "")));
-        List<Ending> failed = absence.failedStarts();
-        if (!failed.isEmpty()) {
-            causes.add(of(node, failed.get(0),
-                failed.size() == 1 ? "" : "; " + English.count(failed.size() - 1L, "more start") + " failed"));
-        }
+        failedStart(absence).ifPresent(causes::add);
         return causes;
+    }
+
+    /** The first start that failed while a node was away. */
+    public static Optional<StatedCause> failedStart(Absence absence) {
+        List<Ending> failed = absence.failedStarts();
+        String more = failed.size() < 2 ? "" : "; " + English.count(failed.size() - 1L, "more start") + " failed";
+        return failed.stream().findFirst().map(first -> of(absence.node(), first, more));
     }
 
     private static StatedCause of(int node, Ending ending, String more) {
