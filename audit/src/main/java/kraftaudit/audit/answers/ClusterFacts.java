@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
@@ -78,8 +77,10 @@ final class ClusterFacts {
             open.put("the stored broker settings are in force", "no text log shows the last start of "
                 + Nodes.of(analysis).brief(end.unchecked()));
         }
-        return open.isEmpty() ? Optional.empty() : Optional.of(new NodeAnswer("Undecided",
-            English.and(open.keySet().stream().map(question -> "whether " + question).toList()),
-            String.join("; ", open.values())));
+        // Each question is followed by its own reason. That of the last one is the reason of the answer.
+        return open.entrySet().stream()
+            .map(question -> new NodeAnswer("Undecided", "whether " + question.getKey(), question.getValue()))
+            .reduce((earlier, next) -> new NodeAnswer("Undecided",
+                earlier.answer() + " (" + earlier.reason() + "); " + next.answer(), next.reason()));
     }
 }

@@ -64,8 +64,8 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             return "proven since the log begins";
         }
         return "proven; " + (checkpoint ? "in the checkpoint that ends at " + (record.get().offset() + 1)
-            : "since high watermark " + (record.get().offset() + 1)
-            + When.text(", ", record.get().timestamp()));
+            : "since the high watermark reached offset " + (record.get().offset() + 1)
+            + When.text(" at ", record.get().timestamp()));
     }
 
     @Override

@@ -71,7 +71,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         } else if (recovery.provenEnd() == 0) {
             reasons.add("the longest log of the latest epoch; nothing is proven");
         } else {
-            reasons.add(best.holdsProven() ? "it has every record known to be committed"
+            reasons.add(best.holdsProven() ? "it has every metadata record known to be committed"
                 : "INCOMPLETE: no copy has every record known to be committed");
         }
         if (!history.series().isCurrent(best.copy())) {

@@ -59,6 +59,7 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
         List<Integer> ids = controllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().sorted().boxed()
             .toList();
         return "Stop " + names.apply(ids) + " now:" + Names.verb(ids.size(), "it was", "they were")
-            + " formatted again, and will overwrite the old metadata in " + holder.id().name() + ".";
+            + " formatted again, and the new metadata log will replace the old one on "
+            + holder.id().nodeId().stream().mapToObj(id -> "node " + id).findFirst().orElse(holder.id().name()) + ".";
     }
 }

@@ -56,7 +56,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         loose.ifPresent(things::add);
         return new Undecided(things, unused(history).map(why -> "--high-watermark " + why).orElseGet(() ->
             things.isEmpty() ? everything(history)
-                : (main.isPresent() ? "the end of the log is not known to be committed; " : "")
+                : (main.isPresent() ? "nothing proves that the last metadata records were committed; " : "")
                     + wouldDecide(history, recovery, stopped, names)));
     }
 
@@ -127,7 +127,7 @@ public record Undecided(List<String> things, String reason, List<String> rules) 
         if (!rules.isEmpty()) {
             all.add(words(rules));
         }
-        return new Undecided(all, things.isEmpty() ? cut ? "the log was longer than its copy; see F14"
+        return new Undecided(all, things.isEmpty() ? cut ? "the copy lacks the end of the metadata log; see F14"
             : "could not be fully checked; --details says why"
             : cut ? reason + "; see F14 for the later records" : reason, rules);
     }

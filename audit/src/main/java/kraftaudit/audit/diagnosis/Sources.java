@@ -104,7 +104,7 @@ public final class Sources {
         List<String> unused = logs.files().stream().filter(file -> !file.hasMuchUnread() && file.failure().isEmpty())
             .map(TextLogs.FileRead::name).filter(name -> !used.contains(name)).toList();
         if (!unused.isEmpty()) {
-            limits.add(UnusedSettings.some(unused) + ", in which no line is known to be from a node of this cluster");
+            limits.add(UnusedSettings.some(unused) + " (no line could be matched to a node of this cluster)");
         }
         Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, limits,
             here.containsAll(nodes.all()) ? "" : "each node's server.log");

@@ -60,12 +60,11 @@ public final class RepairActions {
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
         String text = "Save the messages that Kafka cannot keep. The script writes them to the folder that you set as OLD, "
-            + "where kafka-dump-log.sh --print-data-log can read them.";
+            + "where kafka-dump-log.sh --print-data-log can read them, and lists them as SAVED in offsets.csv. These messages "
+            + "leave their topics, and no others do. You can produce them again after the start.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
-        text += " Only the messages that offsets.csv marks as SAVED will disappear from their topics. "
-            + "You can produce them again after the start.";
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
     }
@@ -122,8 +121,8 @@ public final class RepairActions {
         String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
         switch (hold.obstacle()) {
             case LOGS_UNKNOWN -> {
-                keepStopped(hold, UNTIL_SAFE + "the partition logs of " + who + ", because a crash can damage a log, and Kafka "
-                    + "elects a leader without comparing the replicas.");
+                keepStopped(hold, UNTIL_SAFE + "the partition logs of " + who + ", because after a crash Kafka may elect a "
+                    + "replica that has lost messages.");
                 askForLogs(hold.nodes());
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
@@ -187,8 +186,8 @@ public final class RepairActions {
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories, by hand or with the command "
                 + "below, and repeat the audit. If the disks are gone for good, copy the new, empty directories and "
-                + "server.properties instead. The plan then "
-                + "gives up the messages that were only on those disks.").run(collect));
+                + "server.properties instead. The audit then "
+                + "treats the messages that were only on those disks as lost.").run(collect));
         }
     }
 }

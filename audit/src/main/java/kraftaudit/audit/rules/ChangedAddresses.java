@@ -30,7 +30,8 @@ final class ChangedAddresses {
             String found = "node " + wrong.node() + " started at " + LogWords.time(wrong.process().first())
                 + " with changed advertised.listeners, and the other brokers could not connect to it";
             List<Integer> ids = List.of(wrong.node());
-            String since = wrong.corrected().map(time -> " By " + LogWords.time(time) + " that was changed again.").orElse("");
+            String since = wrong.corrected().map(time -> " The setting had been changed again by " + LogWords.time(time) + ".")
+            .orElse("");
             Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, IncidentWords.sentence(found)
                 + since)
                 .joining(symptoms(input.analysis(), wrong)).as(Assessment.Role.CAUSE).about(ids)

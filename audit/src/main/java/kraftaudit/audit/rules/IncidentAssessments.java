@@ -164,8 +164,8 @@ final class IncidentAssessments {
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
         if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began a few seconds earlier than shown, because Kafka waits for "
-                + "broker.session.timeout.ms (9 s by default) before it fences a broker.");
+            why.add("The time shown is when Kafka fenced the broker. Its heartbeats had stopped a few seconds earlier "
+                + "(broker.session.timeout.ms, 9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ": "
@@ -209,8 +209,8 @@ final class IncidentAssessments {
         List<Integer> behind = Stream.concat(nodes(lasting(Episode.Type.OUT_OF_SYNC)).stream(),
             lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK)
                 .map(episode -> episode.trigger().node())).filter(node -> !needed.contains(node)).toList();
-        add(actions, Type.FOLLOW_UP, behind, "Look for errors of ReplicaFetcher in server.log. Check that Kafka can reach "
-            + "the addresses that the leaders advertise, and that no replication throttle holds it back.");
+        add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors in "
+            + "server.log, for an advertised address that does not work, and for a replication throttle.");
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
             && episode.state().isrCount() == episode.state().replicaCount())) {
             actions.add(Action.of(Type.ADMINISTER, "Lower min.insync.replicas to the number of replicas with kafka-configs.sh, "
@@ -221,7 +221,8 @@ final class IncidentAssessments {
                 + "raise the replication throttle if one is set."));
         }
         add(actions, Type.ADMINISTER, nodes(incident.of(Episode.Type.VOTER_ENDS_EARLY)),
-            "Check that Kafka follows the metadata log, with `kafka-metadata-quorum.sh describe --replication`.");
+            "Check that Kafka is running and has caught up with the quorum's leader. "
+                + "`kafka-metadata-quorum.sh describe --replication` shows the lag.");
         return actions;
     }
 

@@ -272,7 +272,7 @@ final class LoggedTrouble {
     }
 
     private Assessment unconfirmed(LogTrouble trouble, Assessment assessment) {
-        return assessment.saying("According to a text log alone, " + story(trouble).headline() + ".");
+        return assessment.saying("An unconfirmed log line says that " + story(trouble).headline() + ".");
     }
 
     private Tale story(LogTrouble trouble) {

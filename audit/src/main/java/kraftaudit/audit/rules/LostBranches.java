@@ -160,8 +160,8 @@ final class LostBranches {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("Kafka compares metadata logs only by offset and epoch. As soon as the new log happens to match the old "
-                + "one in both, a node follows the new quorum and loses its old metadata.")
+            .because("Kafka compares metadata logs only by offset and epoch. Once the new log reaches the offset and epoch of "
+                + "a node's old log, that node follows the new quorum and loses its old metadata.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the copy of " + oldCopy + "."))
             .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old history in " + oldCopy + ".")

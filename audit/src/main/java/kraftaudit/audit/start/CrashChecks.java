@@ -126,9 +126,9 @@ final class CrashChecks {
         } else if (!unsure.isEmpty()) {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet";
-            condition = down.size() == 1 ? "You do not need this plan if it was running when you copied it."
-                : "You do not need this plan if they were all running when you copied them. If only some were down, repeat the "
-                    + "audit and list those in --stopped=IDS.";
+            condition = down.size() == 1 ? "If it was running when you copied its files, skip this whole plan."
+                : "If they were all running when you copied their files, skip this whole plan. If only some were down, "
+                    + "repeat the audit and list those in --stopped=IDS.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
@@ -146,8 +146,8 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages are on no complete replica, so they can only be "
-            + "saved to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages survive only on incomplete replicas, so they can "
+            + "only be saved to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -237,11 +237,12 @@ final class CrashChecks {
         }
         String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, a start can destroy "
             + "acknowledged messages in " + Names.count(partitions.size(), "partition");
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class, IncidentWords.sentence(what)).about(unsure)
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class,
+            "The copies do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
             .because("The replicas of a partition end at different offsets. That is normal in copies of running nodes, and "
                 + "nothing in these files shows a crash.")
-            .needs(Action.of(Type.CHECK, "If the nodes are down, run this command before you start them. Skip this step if "
-                + "they are running.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "If the nodes are down, check with this command that a start is safe. Skip "
+                + "this step if they are running.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

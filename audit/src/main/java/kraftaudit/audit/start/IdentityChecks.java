@@ -153,8 +153,8 @@ final class IdentityChecks {
     private Action format(String first) {
         boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
             .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
-        return Action.of(Type.REPAIR_FILES, first + "If a disk should be mounted there, mount it. If it is a new one, format it. "
-            + "This command leaves the other directories as they are."
+        return Action.of(Type.REPAIR_FILES, first + "If a log directory's disk is not mounted, mount it. If it is a "
+            + "new disk, format it. This command leaves the other directories as they are."
             + (joins ? " Do not add --standalone, which would begin a second quorum." : ""))
             .run("kafka-storage.sh format --config server.properties --ignore-formatted --cluster-id="
                 + Quote.shell(clusterId().orElse("ID")) + (joins ? " --no-initial-controllers" : ""));

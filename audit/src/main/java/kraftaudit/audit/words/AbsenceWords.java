@@ -58,10 +58,10 @@ public final class AbsenceWords {
                 + "the calls to it timed out, so its own calls got through (" + line + ")"));
         }
         return switch (absence.cause()) {
-            case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. Formatting "
-                + "the old disk again would have the same effect.");
+            case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. A "
+                + "reformatted disk would leave the same traces.");
             case DISK_RESTORED -> reported.map(line -> log + " shows a complete shutdown, but the next start found no sign of "
-                + "it (" + line + "). A copy of the log directory without its hidden files would have the same effect.");
+                + "it (" + line + "). Moving the data without its hidden files would leave the same traces.");
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
                 + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition was shorter than before") + " ("
                 + event.line() + ").");
@@ -94,7 +94,7 @@ public final class AbsenceWords {
     public static Optional<String> disk(NodeHistory node, Function<List<Integer>, String> names) {
         String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
-            case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " has a new, empty disk"));
+            case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " now has a new, empty disk"));
             case DISK_RESTORED -> Optional.of("The data of " + name + " ends before Kafka last ran there. Either "
                 + "its disk was restored from a snapshot, or the copy is old.");
             default -> Optional.empty();

@@ -211,7 +211,7 @@ public final class Incidents {
         if (episode.type() == Episode.Type.NO_QUORUM_LEADER) {
             int onlyVoter = intent.onlyVoter(episode).orElse(-1);
             return first(troubles, down -> down.isFailure() && down.began().time() >= until
-                    && down.began().time() - until <= Thresholds.AFTERMATH)
+                    && down.began().time() - until <= Thresholds.AFTERMATH && !notices.failedAfter(down, until))
                 .or(() -> first(groups(Incident.Type.RESTART), down -> down.node() == onlyVoter
                     && down.began().time() <= from && down.until(end).timestamp() >= until));
         }

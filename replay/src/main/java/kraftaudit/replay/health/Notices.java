@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Notice;
@@ -51,6 +52,12 @@ final class Notices {
         OptionalLong back = episode.ended().stream().mapToLong(Cause::time).findFirst();
         return explained.computeIfAbsent(episode, any -> Optional.of(absences.explain(
             new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode)))));
+    }
+
+    /** Whether a broker is known to have run until after a time. */
+    boolean failedAfter(Episode down, long time) {
+        return absence(down).filter(absence -> absence.ending().filter(Ending::isFailure).isPresent() && absence.from() > time)
+            .isPresent();
     }
 
     /** See {@link Absences#lacksShutdown}. */
@@ -99,7 +106,8 @@ final class Notices {
 
     private static Optional<Notice.Type> type(Episode episode) {
         return Optional.ofNullable(switch (episode.type()) {
-            case BROKER_DOWN -> ofBroker(episode);
+            // A broker that joins the cluster has not been away.
+            case BROKER_DOWN -> episode.began().type() == Cause.Type.REGISTERED && !episode.lasts() ? null : ofBroker(episode);
             case DIRECTORY_FAILED -> Notice.Type.DIRECTORY_FAILED;
             case CONTROLLER_RESTART -> Notice.Type.NEW_CONTROLLER;
             case VOTER_DOWN, VOTER_ENDS_EARLY -> Notice.Type.VOTER_BEHIND;

@@ -16,11 +16,11 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
  * @param last       why it is away at the end, if the files show that
  * @param liveness   what its log directories and the metadata show about its process
  * @param unanswered what only the text logs show about it
- * @param starting   its last process, if that has neither finished starting nor ended
+ * @param process    its last process, if its text log shows the start and no end
  * @param disk       what happened to its disk; {@link CauseKind#NOT_SHOWN} if nothing is known to
  */
 public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last, Liveness liveness,
-                          Optional<Unanswered> unanswered, Optional<KafkaProcess> starting, CauseKind disk) {
+                          Optional<Unanswered> unanswered, Optional<KafkaProcess> process, CauseKind disk) {
     public NodeHistory {
         absences = List.copyOf(absences);
     }
@@ -37,9 +37,14 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         CauseKind disk = signs.filter(any -> down).map(copy -> disk(copy, liveness, logs)).orElse(CauseKind.NOT_SHOWN);
         Optional<Absence> last = own.stream().filter(absence -> absence.lasts() && absence.cause().isShown()).findFirst()
             .or(() -> absences.atEnd(id).filter(absence -> liveness != Liveness.STOPPED_CLEANLY || absence.ending().isPresent()));
-        Optional<KafkaProcess> starting = logs.ofNode(id).stream().flatMap(log -> log.current().stream())
-            .filter(process -> process.startSeen() && process.ready().isEmpty() && process.ending().isEmpty()).findFirst();
-        return new NodeHistory(id, own, last, liveness, unanswered, starting, disk);
+        Optional<KafkaProcess> process = logs.ofNode(id).stream().flatMap(log -> log.current().stream())
+            .filter(current -> current.startSeen() && current.ending().isEmpty()).findFirst();
+        return new NodeHistory(id, own, last, liveness, unanswered, process, disk);
+    }
+
+    /** Its last process, if that has neither finished starting nor ended. */
+    public Optional<KafkaProcess> starting() {
+        return process.filter(current -> current.ready().isEmpty());
     }
 
     private static boolean wasAliveAfter(NodeSigns copy, long time) {
@@ -92,7 +97,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
 
     /** Whether its text log ends with a shutdown. */
     public boolean isLeftStopped() {
-        return starting.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)
+        return process.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)
             .filter(absence -> absence.ending().isPresent() && absence.failedStarts().isEmpty()).isPresent();
     }
 }

@@ -45,7 +45,7 @@ public final class Stories {
         if (trouble.isRestoredDisk()) {
             return Tale.of(node + " came back with an older copy of the disk", "it had shut down completely"
                 + at(trouble.endings().get(0).at()) + ", but its next start found no sign of that (" + events.get(0).line() + ")",
-                "a copy of the log directory without its hidden files would have the same effect");
+                "moving the data without its hidden files would leave the same traces");
         }
         return switch (trouble.kind()) {
             case DOWN -> failures(trouble, node);
@@ -64,7 +64,11 @@ public final class Stories {
         if (trouble.isCampaign()) {
             return Tale.of(node + " has no quorum leader at the end of its log", "it stood for election and got no majority");
         }
-        return Tale.of(node + " has an unresolved problem: " + cause(trouble.events().get(0)));
+        LogEvent first = trouble.events().get(0);
+        if (first.is("LOG_DIR_ERROR") && first.reason().isEmpty()) {
+            return Tale.of(node + " has taken a log directory offline after an I/O error", "it reported an " + event(first));
+        }
+        return Tale.of(node + " has an unresolved problem: " + cause(first));
     }
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
