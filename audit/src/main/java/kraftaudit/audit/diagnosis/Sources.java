@@ -84,7 +84,11 @@ public final class Sources {
         if (some < all) {
             return some + " of " + English.count(all, role);
         }
-        return all == 1 ? "the only " + role : all == 2 ? "both " + role + "s" : "all " + English.count(all, role);
+        return switch (all) {
+            case 1 -> "the only " + role;
+            case 2 -> "both " + role + "s";
+            default -> "all " + English.count(all, role);
+        };
     }
 
     private Examined settings() {

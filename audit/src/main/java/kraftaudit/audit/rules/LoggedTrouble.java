@@ -56,10 +56,10 @@ final class LoggedTrouble {
     private record Sort(Urgency urgency, Kind kind, String message, Optional<String> exception) {
     }
 
-    private LoggedTrouble(ClusterInput input) {
+    private LoggedTrouble(ClusterInput input, List<LogTrouble> troubles) {
         this.input = input;
         nodes = Nodes.of(input.analysis());
-        sameEvent = new SameEvent(input, nodes);
+        sameEvent = new SameEvent(input, nodes, troubles);
     }
 
     static void check(ClusterInput input, Verdict verdict) {
@@ -70,9 +70,10 @@ final class LoggedTrouble {
         }
         verdict.examined(logs.size());
         ChangedAddresses.check(input, verdict);
-        LoggedTrouble rule = new LoggedTrouble(input);
+        List<LogTrouble> troubles = all(input);
+        LoggedTrouble rule = new LoggedTrouble(input, troubles);
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());
-        for (LogTrouble trouble : all(input)) {
+        for (LogTrouble trouble : troubles) {
             if (trouble.kind() == Kind.TRUNCATED) {
                 truncations.parts(trouble).forEach(part -> rule.reportTruncation(part, truncations, verdict));
             } else if (trouble.cause().isPresent()) {

@@ -50,13 +50,13 @@ final class SameEvent {
     /** The incidents of which each line states a cause. */
     private final Map<LogLine, List<Incident>> incidents = new HashMap<>();
 
-    SameEvent(ClusterInput input, Nodes nodes) {
+    SameEvent(ClusterInput input, Nodes nodes, List<LogTrouble> troubles) {
         analysis = input.analysis();
         this.nodes = nodes;
         Histories histories = Histories.of(analysis);
         isAnyNodeDown = nodes.quorum().electionsFail() || nodes.quorum().isDeserted() || !nodes.quorum().down().isEmpty()
             || nodes.all().stream().map(histories::node).anyMatch(NodeHistory::isAway)
-            || LoggedTrouble.all(input).stream().anyMatch(trouble -> isDown(trouble, input));
+            || troubles.stream().anyMatch(trouble -> isDown(trouble, input));
         isFormerLeaderOutOfReach = histories.lostLeads().stream().map(histories::reach).anyMatch(Reachability.BROKEN::equals);
         for (Incident incident : analysis.unplanned()) {
             StatedCause.of(incident).stream().filter(cause -> !killedOthers(incident, cause.node()))

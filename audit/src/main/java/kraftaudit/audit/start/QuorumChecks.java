@@ -161,11 +161,13 @@ final class QuorumChecks {
         boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
             right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))
                 && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));
+        if (!wrong) {
+            return Optional.empty();
+        }
         boolean single = asked.size() == 1 && right.size() == 1;
-        return !wrong ? Optional.empty() : Optional.of(Clause.it("looks for the " + (single ? "controller" : "controllers")
-            + " at " + English.and(asked.stream().distinct().toList()) + (single ? ", but the controller listens at " : ", "
-            + "but they "
-            + "listen at ") + English.and(right)));
+        return Optional.of(Clause.it("looks for the " + (single ? "controller" : "controllers") + " at "
+            + English.and(asked.stream().distinct().toList())
+            + (single ? ", but the controller listens at " : ", but they listen at ") + English.and(right)));
     }
 
     private static Map<Integer, List<String>> addresses(Analysis analysis) {

@@ -105,8 +105,9 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
 
     /** Whether the files show a failure, but only the time at which it was noticed. */
     public boolean beganEarlier() {
+        long began = began();
         return absences.stream().filter(absence -> absence.cause().isShown())
-            .anyMatch(absence -> absence.isMissedLate() && absence.from() == began());
+            .anyMatch(absence -> absence.isMissedLate() && absence.from() == began);
     }
 
     /** For how many milliseconds it lasted from when it {@link #began}. */

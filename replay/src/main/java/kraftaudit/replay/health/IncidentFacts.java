@@ -2,13 +2,9 @@ package kraftaudit.replay.health;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -28,22 +24,12 @@ final class IncidentFacts {
     private final List<Change> changes;
     private final Origin end;
     private final Notices notices;
-    private final Map<Integer, TreeMap<Long, Episode>> downs = new HashMap<>();
 
-    IncidentFacts(CaptureHistory history, Health health, List<Change> changes, Origin end, Notices notices) {
+    IncidentFacts(CaptureHistory history, List<Change> changes, Origin end, Notices notices) {
         this.notices = notices;
         this.history = history;
         this.changes = changes;
         this.end = end;
-        for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
-            downs.computeIfAbsent(down.node(), broker -> new TreeMap<>()).put(down.from().offset(), down);
-        }
-    }
-
-    /** The episode in which a broker is down at an offset. */
-    Optional<Episode> downAt(int broker, long offset) {
-        return Optional.ofNullable(downs.get(broker)).map(own -> own.floorEntry(offset)).map(Map.Entry::getValue)
-            .filter(down -> down.lasts() || down.until(end).offset() > offset);
     }
 
     Incident incident(Incident.Type type, EpisodeGroup group) {
@@ -62,7 +48,7 @@ final class IncidentFacts {
         Origin from = episodes.get(0).from();
         Origin last = episodes.get(episodes.size() - 1).from();
         List<Integer> alreadyDown = type.isRoutine() ? List.of() : group.replicas().stream()
-            .filter(broker -> downAt(broker, from.offset() - 1).isPresent() && !group.any(episode ->
+            .filter(broker -> notices.downAt(broker, from.offset() - 1).isPresent() && !group.any(episode ->
             episode.trigger().node() == broker)).sorted().toList();
         return new Incident(type, episodes, until, group.lasts(),
             last.checkpoint() ? Status.PROVEN : history.status(last.offset(), last.epoch()),

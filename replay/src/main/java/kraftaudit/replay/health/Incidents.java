@@ -71,7 +71,7 @@ public final class Incidents {
                                     TextLogs logs) {
         Absences absences = Absences.of(history, logs);
         Notices notices = new Notices(absences, health);
-        Incidents incidents = new Incidents(end, new IncidentFacts(history, health, changes, end, notices),
+        Incidents incidents = new Incidents(end, new IncidentFacts(history, changes, end, notices),
             new Intent(history, quorum, absences.terms(), notices), notices);
         incidents.brokersAndPartitions(health);
         quorum.stream().map(notices::decided).forEach(incidents::ofQuorum);
@@ -107,7 +107,7 @@ public final class Incidents {
     }
 
     private boolean isStuck(Episode move) {
-        return move.lasts() && (move.milliseconds(end) > Thresholds.LONG_MOVE || facts.downAt(move.node(), end.offset())
+        return move.lasts() && (move.milliseconds(end) > Thresholds.LONG_MOVE || notices.downAt(move.node(), end.offset())
             .filter(down -> down.isFailure() || down.milliseconds(end) > Thresholds.GRACE
                 || down.from().offset() < move.from().offset()).isPresent());
     }
@@ -160,7 +160,7 @@ public final class Incidents {
         Set<Episode> involved = Collections.newSetFromMap(new IdentityHashMap<>());
         for (EpisodeGroup trouble : troubles) {
             for (int broker : trouble.replicas()) {
-                facts.downAt(broker, trouble.episodes().get(0).from().offset())
+                notices.downAt(broker, trouble.episodes().get(0).from().offset())
                     .filter(down -> trouble.from() - down.began().time() <= Thresholds.TOGETHER).ifPresent(involved::add);
             }
         }
@@ -178,7 +178,8 @@ public final class Incidents {
         Episode down = restart.down();
         return restart.has(Episode.Type.OFFLINE) && !flaps.contains(restart)
             && Routine.isHarmless(restart.only(Predicate.not(Routine::lacksTwo)), end)
-            && restart.replicas().stream().allMatch(id -> id == down.node() || facts.downAt(id, down.from().offset()).isEmpty());
+            && restart.replicas().stream()
+                .allMatch(id -> id == down.node() || notices.downAt(id, down.from().offset()).isEmpty());
     }
 
     private void ofQuorum(Episode episode) {

@@ -9,25 +9,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.state.Origin;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
     private final Absences absences;
-    /** The times when each broker was down. */
-    private final Map<Integer, List<Episode>> downs;
+    /** The times when each broker was down, by their first offset. */
+    private final Map<Integer, TreeMap<Long, Episode>> downs = new HashMap<>();
     /** The phases in which brokers had none of the log directories of the phase before. */
     private final List<Health.BrokerPhase> newDisks = new ArrayList<>();
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
 
     Notices(Absences absences, Health health) {
         this.absences = absences;
-        downs = Episode.only(Episode.Type.BROKER_DOWN, health.episodes()).stream().collect(Collectors.groupingBy(Episode::node));
+        for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
+            downs.computeIfAbsent(down.node(), broker -> new TreeMap<>()).put(down.from().offset(), down);
+        }
         Map<Integer, List<String>> directories = new HashMap<>();
         for (Health.BrokerPhase phase : health.brokers()) {
             List<String> before = Objects.requireNonNullElse(directories.put(phase.broker(), phase.directories()), List.of());
@@ -95,13 +96,15 @@ final class Notices {
             return false;
         }
         // If the broker was down when its controller registered, the restart belongs to that absence and to no other.
-        Optional<Episode> meanwhile = downs.get(down.node()).stream().filter(own -> spans(own, ofController.from())).findFirst();
+        Optional<Episode> meanwhile = downAt(down.node(), ofController.from().offset());
         long back = down.ended().map(Cause::time).orElse(time);
         return meanwhile.orElse(down).equals(down) && time - back <= Thresholds.AFTERMATH;
     }
 
-    private static boolean spans(Episode down, Origin at) {
-        return down.from().offset() <= at.offset() && down.ended().filter(end -> end.at().offset() <= at.offset()).isEmpty();
+    /** The episode in which a broker is down at an offset. */
+    Optional<Episode> downAt(int broker, long offset) {
+        return Optional.ofNullable(downs.get(broker)).map(own -> own.floorEntry(offset)).map(Map.Entry::getValue)
+            .filter(down -> down.lasts() || down.ended().orElseThrow().at().offset() > offset);
     }
 
     private static Optional<Notice.Type> type(Episode episode) {
