@@ -69,6 +69,10 @@ public final class LogsText {
                 page.line(0, 0, "These files look like text logs, but their form was not understood.");
                 return;
             }
+            if (logs.files().stream().allMatch(file -> file.lines() == 0 && file.failure().isPresent())) {
+                page.line(0, 0, "These files look like text logs, but they could not be read.");
+                return;
+            }
             String part = LogWords.unread(logs.files()).isEmpty() ? "" : "what could be read of ";
             page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : part)
                 + "these logs." + (errors == 0 ? "" : " Their warnings and other errors are listed below."));
@@ -195,8 +199,8 @@ public final class LogsText {
     public static List<String> gaps(List<TextLogs.FileRead> files) {
         List<String> sentences = new ArrayList<>();
         for (TextLogs.FileRead file : files) {
-            file.failure().ifPresent(failure -> sentences.add(file.name() + " could not be read after line " + file.lines() + ": "
-                + failure + "."));
+            String where = file.lines() == 0 ? "" : " after line " + file.lines();
+            file.failure().ifPresent(failure -> sentences.add(file.name() + " could not be read" + where + ": " + failure + "."));
             if (file.hasMuchUnread()) {
                 sentences.add("Much of " + file.name() + " is in no known layout of Kafka's logs. Give server.log itself, or "
                     + "export the lines whole, each with Kafka's own time and level.");

@@ -29,6 +29,9 @@ final class Export {
 
     /** Empty for a log that can be read line by line, as Kafka or a container runtime wrote it. */
     static Optional<Export> of(byte[] sample) throws IOException {
+        if (Base64Log.isIn(Sniffer.text(sample))) {
+            throw new IOException(Base64Log.ADVICE);
+        }
         List<Line> raw = lines(Export::raw, sample);
         // A JSON document can be a single line.
         boolean mayHaveRecords = raw.size() == 1 || hasEntriesInside(raw) || raw.stream().limit(2).anyMatch(Export::hasTag);

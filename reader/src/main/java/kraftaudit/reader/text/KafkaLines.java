@@ -2,6 +2,8 @@ package kraftaudit.reader.text;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,37 +22,52 @@ final class KafkaLines {
 
     /** @param beginning what was already read of the stream */
     static boolean areIn(byte[] beginning, InputStream rest) throws IOException {
-        int found = 0;
+        String text = Sniffer.text(beginning);
+        boolean isManifest = ManifestText.begins(text);
+        int missing = isManifest ? ManifestText.mostQuoted(text) + 1 : SEVERAL;
         byte[] block = beginning;
         for (int i = 0; i < MOST_BLOCKS && block.length > 0; i++) {
-            found += count(Sniffer.text(block));
-            if (found >= SEVERAL) {
-                return true;
+            text = Sniffer.text(block);
+            for (int line : find(text, missing)) {
+                // A block can begin in the middle of a line.
+                boolean followsManifest = isManifest && line > 0 && !ManifestText.owns(text, line);
+                if (--missing == 0 || followsManifest) {
+                    return true;
+                }
             }
             block = rest.readNBytes(BLOCK);
         }
         return false;
     }
 
-    private static int count(String text) {
+    static boolean areIn(String text) {
+        return find(text, SEVERAL).size() == SEVERAL;
+    }
+
+    /** For each of the first entries, where the line of the text begins that has it. */
+    private static List<Integer> find(String text, int most) {
         if (!text.contains("kafka.") && !text.contains(" id=")) {
-            return 0;
+            return List.of();
         }
-        int count = 0;
+        List<Integer> lines = new ArrayList<>();
         Matcher level = LEVEL.matcher(text);
-        for (boolean hasNext = level.find(); hasNext && count < SEVERAL;) {
+        for (boolean hasNext = level.find(); hasNext && lines.size() < most;) {
             int start = level.start();
             hasNext = level.find();
             String line = text.substring(start, Math.min(start + REACH, hasNext ? level.start() : text.length()));
             if (Sniffer.hasEntryOfNode(line) && !isComment(text, start)) {
-                count++;
+                lines.add(lineStart(text, start));
             }
         }
-        return count;
+        return lines;
     }
 
     /** Settings and scripts quote the errors that they work around. */
     private static boolean isComment(String text, int position) {
-        return text.startsWith("#", Heads.skipSpaces(text, text.lastIndexOf('\n', position) + 1));
+        return text.startsWith("#", Heads.skipSpaces(text, lineStart(text, position)));
+    }
+
+    private static int lineStart(String text, int position) {
+        return text.lastIndexOf('\n', position) + 1;
     }
 }

@@ -56,7 +56,12 @@ public final class Sniffer {
     /** Whether a document or a program is an export of a node's log, or has several of its lines. */
     public static boolean holdsLog(InputStream in) throws IOException {
         byte[] head = in.readNBytes(SECOND_LOOK);
-        return !isBinary(head) && (isExportedPage(text(head)) || KafkaLines.areIn(head, in));
+        return !isBinary(head) && (isExportedPage(text(head)) || hasLines(head, in));
+    }
+
+    private static boolean hasLines(byte[] head, InputStream rest) throws IOException {
+        String text = text(head);
+        return KafkaLines.areIn(head, rest) || !ManifestText.describesContainers(text) && Base64Log.isIn(text);
     }
 
     static boolean hasEntryOfNode(String text) {
@@ -82,7 +87,7 @@ public final class Sniffer {
         if (rest.length > 0) {
             verdict = judge(head);
         }
-        return verdict == Verdict.TEXT_LOG || KafkaLines.areIn(head, in) ? Verdict.TEXT_LOG : verdict;
+        return verdict == Verdict.TEXT_LOG || hasLines(head, in) ? Verdict.TEXT_LOG : verdict;
     }
 
     /** The first block that is not empty. A log that was truncated while Kafka wrote to it begins with zeros. */
@@ -114,6 +119,9 @@ public final class Sniffer {
         String text = text(head);
         if (WEB_PAGE.matcher(text).lookingAt()) {
             return isExportedPage(text) ? Verdict.TEXT_LOG : Verdict.SOMETHING_ELSE;
+        }
+        if (ManifestText.begins(text)) {
+            return Verdict.UNKNOWN;
         }
         List<Entry> entries = new ArrayList<>();
         EntryReader.Tally tally = EntryReader.read(new ByteArrayInputStream(head), entries::add);

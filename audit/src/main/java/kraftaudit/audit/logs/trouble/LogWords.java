@@ -214,7 +214,9 @@ public final class LogWords {
     public static List<String> unread(List<TextLogs.FileRead> files) {
         List<String> phrases = new ArrayList<>();
         for (TextLogs.FileRead file : files) {
-            if (file.failure().isPresent() || file.overLimit() > 0) {
+            if (file.failure().isPresent() && file.lines() == 0) {
+                phrases.add(file.name() + " (" + file.failure().get() + ")");
+            } else if (file.failure().isPresent() || file.overLimit() > 0) {
                 phrases.add("part of " + file.name());
             } else if (file.hasMuchUnread() && file.lines() == 1) {
                 phrases.add(file.name() + ", whose only line was not understood");

@@ -1,0 +1,51 @@
+package kraftaudit.reader.text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/** Recognises a log in base64, so that it can be named as unread: a whole file, single lines, or the fields of an export. */
+final class Base64Log {
+    static final String ADVICE = "it is in base64; decode it with `base64 -d`, and give the result";
+
+    /** In either alphabet. It can continue on further lines, which YAML indents. */
+    private static final Pattern ENCODED = Pattern.compile("(?<![\\w+/-])[\\w+/-]{40}[\\w+/\\s-]*+");
+    private static final Pattern SPACE = Pattern.compile("\\s++");
+    private static final String GZIP = "H4sI";
+    private static final int MOST_DECODED = 1 << 18;
+
+    private Base64Log() {
+    }
+
+    /** Whether the beginning of a file has a node's entries in base64, and none in plain text. */
+    static boolean isIn(String text) {
+        if (Sniffer.hasEntryOfNode(text)) {
+            return false;
+        }
+        StringBuilder decoded = new StringBuilder();
+        Matcher encoded = ENCODED.matcher(text.replace("\\n", "\n").replace("\\/", "/"));
+        while (decoded.length() < MOST_DECODED && encoded.find()) {
+            decoded.append(Sniffer.text(decode(encoded.group()))).append('\n');
+        }
+        return KafkaLines.areIn(decoded.toString());
+    }
+
+    private static byte[] decode(String encoded) {
+        String digits = SPACE.matcher(encoded).replaceAll("").replace('-', '+').replace('_', '/');
+        // The text can be cut off anywhere, and a last digit on its own holds no byte.
+        int length = digits.length() % 4 == 1 ? digits.length() - 1 : digits.length();
+        byte[] bytes = Base64.getDecoder().decode(digits.substring(0, length));
+        if (!digits.startsWith(GZIP)) {
+            return bytes;
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+            return new Peeked(in, MOST_DECODED).beginning();
+        } catch (IOException noGzip) {
+            return bytes;
+        }
+    }
+}
