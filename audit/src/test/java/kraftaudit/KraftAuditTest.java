@@ -60,7 +60,7 @@ class KraftAuditTest {
     @Test
     void whatHappened() throws Exception {
         try (KraftAudit capture = KraftAudit.read(Samples.folder("lost-voter-change"))) {
-            assertTrue(capture.answers().headline().startsWith("Adding controller 4 (offset 54)"), capture.answers().headline());
+            assertTrue(capture.answers().headline().startsWith("The addition of controller 4"), capture.answers().headline());
             ClusterAnswers cluster = capture.answers().clusters().get(0);
             assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
             assertEquals(0, capture.audit().count(Severity.VIOLATION));

@@ -22,10 +22,10 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "found under key " + profile.apiKey() + " from metadata.version "
-            + profile.firstLevel() + " on, where profile " + assumed.name() + " assumes key " + assumed.apiKey() + " and level "
-            + assumed.firstLevel() + "; the check used the numbers found, and --profile " + Profiles.numbers(profile)
-            + " makes them binding");
+        return Profiles.replacedBy(profile).map(assumed -> "found with record key " + profile.apiKey()
+            + " from metadata.version level " + profile.firstLevel() + ", although profile " + assumed.name() + " expects key "
+            + assumed.apiKey() + " and level " + assumed.firstLevel()
+            + ". The check used the numbers that it found. To enforce them, add --profile " + Profiles.numbers(profile));
     }
 
     private static String others(Profile profile) {

@@ -113,7 +113,7 @@ class FindsTest {
     @Test
     void everyCommandAvoidsAWrongCheckpoint() {
         Path one = Samples.folder("wrong-checkpoint");
-        assertTrue(run(1, "audit", one).replaceAll(" +", " ").contains("Recover from node3"));
+        assertTrue(run(1, "audit", "--details", one).replaceAll(" +", " ").contains("Recover from node3"));
         assertTrue(run(0, "compare", one).contains("Recover from: node3"));
         assertTrue(run(0, "recover", one, "--voters", "1", "--plan").replaceAll("\\s+", " ").contains("from the log of node3"));
     }

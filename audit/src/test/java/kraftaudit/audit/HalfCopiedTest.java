@@ -72,7 +72,7 @@ class HalfCopiedTest {
         delete("node2", "{*.snapshot,*.timeindex,leader-epoch-checkpoint}");
         String shown = "00000000000000000000.index shows that it continued up to at least offset 102";
         assertTrue(run(1, "audit", folder).contains(shown));
-        assertTrue(run(0, "voters", folder).contains("later records are missing"));
+        assertTrue(run(0, "voters", folder).contains("the end of the log is missing"));
         assertTrue(run(0, "compare", folder).contains("NOT YET: the copy of node2 is cut short"));
         Files.write(folder.resolve("node2").resolve(SEGMENT.replace(".log", ".index")), new byte[800], StandardOpenOption.APPEND);
         assertTrue(run(0, "audit", folder).contains(shown), "an open index keeps truncated entries, so it is only a note");
@@ -96,8 +96,10 @@ class HalfCopiedTest {
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
         String report = run(0, "audit", "--stopped", folder);
-        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, but no copy has the records of that epoch."), report);
-        assertTrue(report.contains("Undecided epoch 2, rule E09"), report);
+        assertTrue(report.startsWith("UNCERTAIN Controller 2 led epoch 2, but the files contain no record of that epoch."),
+            report);
+        assertTrue(report.contains("could not finish 1 check (E09)"), report);
+        assertTrue(run(0, "audit", "--stopped", "--details", folder).contains("Undecided epoch 2, rule E09"));
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
@@ -107,7 +109,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1", "node2", "node4");
         cut("node2", 4446);
         delete("node2", "{*.snapshot,*index,leader-epoch-checkpoint}");
-        assertTrue(run(0, "audit", "--stopped", folder).contains("NOT YET: controller 3 led epoch 3"));
+        assertTrue(run(0, "audit", "--stopped", folder).contains("may have later records: controller 3 led epoch 3"));
         assertTrue(run(0, "recover", folder, "--voters", "1", "--plan").contains("MAY BE LOST"));
     }
 
@@ -118,8 +120,8 @@ class HalfCopiedTest {
         log[4445] ^= 1;
         Files.write(folder.resolve("node3").resolve(SEGMENT), log);
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("NOT YET: node3 has a later epoch behind a break"), report);
-        assertFalse(report.contains("no copy has the records of that epoch"), report);
+        assertTrue(report.contains("may have later records: node3 has a later epoch behind a break"), report);
+        assertFalse(report.contains("the files contain no record of that epoch"), report);
     }
 
     @Test
@@ -129,8 +131,8 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The copy of .* may lack part of its metadata log\\. "
-            + "Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The files of .* may lack part of its metadata log\\. Controller 2 "
+            + "has a similar problem\\..* Why The log ends at offset .*"));
     }
 
     @Test
@@ -221,7 +223,7 @@ class HalfCopiedTest {
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);
-        assertTrue(report.contains("The copies do not cover a majority of the voters"), report);
+        assertTrue(report.contains("The audit needs a majority of the voters"), report);
         assertTrue(report.contains("node2: empty folder: nothing was copied to it"), report);
     }
 
@@ -258,7 +260,8 @@ class HalfCopiedTest {
         }
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2/" + SEGMENT + ".gz (a compressed "), report);
-        assertTrue(report.contains("NOT YET: the logs of node2 and node3 were not read, and may hold more"), report);
+        assertTrue(report.contains("may have later records: the logs of node2 and node3 were not read, and may hold more"),
+            report);
     }
 
     /** As {@code collect} writes them, one for each node. */
@@ -267,7 +270,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1");
         tar("node2");
         tar("node3");
-        assertTrue(run(0, "audit", folder).startsWith("LOST Adding controller 4 (offset 54) was lost"));
+        assertTrue(run(0, "audit", folder).startsWith("LOST The addition of controller 4 was lost"));
     }
 
     @Test

@@ -19,6 +19,8 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     public static final String COPIES = "COPIES";
     /** The name of this program in a command. */
     public static final String PROGRAM = "kraft-audit";
+    /** The command that gathers the files of a node. */
+    public static final String COLLECT = PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
     /** The step before the start of voters that have forgotten what they acknowledged. */
     public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader, which "
         + "`kafka-metadata-quorum.sh describe --status` shows.");
@@ -113,6 +115,12 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     /** An action whose nodes the caller fills in with {@link #on}, or that is about the cluster. */
     public static Action of(Type type, String text) {
         return of(type, List.of(), text);
+    }
+
+    /** Asks for the files of some nodes. Everything that needs them asks in these words, so a plan has one such step. */
+    public static Action collect(List<Integer> nodes) {
+        return of(Type.CHECK, nodes, "Copy the whole log directories, by hand or with this command, and add them to a new audit.")
+            .run(COLLECT);
     }
 
     public static Action keepDown(List<Integer> nodes) {

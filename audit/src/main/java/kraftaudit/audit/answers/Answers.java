@@ -53,6 +53,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     public static Answers of(AuditReport report) {
         boolean alone = report.clusters().size() == 1;
         List<ClusterAnswers> clusters = new ArrayList<>();
+        List<Recovery> recoveries = new ArrayList<>();
         Map<ClusterReport, List<Assessment>> doubts = new IdentityHashMap<>();
         for (ClusterReport cluster : report.clusters()) {
             List<String> rules = (alone ? report.outcomes() : cluster.outcomes()).stream().filter(o -> !o.undecided().isEmpty())
@@ -62,12 +63,13 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             ClusterAnswers answers = ClusterAnswers.of(cluster, report, recovery, rules,
                 FindingLine.of(alone ? report.findings() : cluster.findings()));
             clusters.add(answers);
+            recoveries.add(recovery);
             doubts.put(cluster, Doubts.of(cluster, doubts.isEmpty() ? report.findings() : List.of(), recovery,
                 answers.lastChange()));
         }
         Triage triage = Diagnoser.of(report, doubts::get);
         for (int i = 0; i < clusters.size(); i++) {
-            clusters.set(i, clusters.get(i).under(triage.plan(), report.clusters().get(i)));
+            clusters.set(i, clusters.get(i).under(triage, report.clusters().get(i), recoveries.get(i)));
         }
         List<Transition> told = clusters.stream().flatMap(cluster -> cluster.lastChange().change().stream())
             .filter(change -> change.status() != Status.PROVEN).toList();
@@ -99,23 +101,9 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
         return triage.examined().isEmpty() ? headline : lead(triage);
     }
 
-    /** The answers that the first screen shows for a cluster. Which copy is best matters only if the log is in trouble. */
+    /** The answers that the first screen shows for a cluster. */
     public List<Answer> brief(ClusterAnswers cluster) {
-        boolean trouble = triage.diagnoses().stream()
-            .filter(diagnosis -> diagnosis.urgency() != Urgency.OVER && diagnosis.clusterId().equals(cluster.clusterId()))
-            .anyMatch(diagnosis -> diagnosis.findings().isEmpty()
-                || diagnosis.findings().stream().anyMatch(finding -> finding.rule().family().isAboutTheQuorum()));
-        List<Answer> brief = new ArrayList<>(cluster.overview().brief());
-        if (triage.diagnoses().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
-            brief.addAll(cluster.overview().facts());
-        }
-        if (trouble) {
-            brief.add(cluster.recoverFrom());
-        }
-        if (trouble && !cluster.undecided().things().isEmpty() && !brief.contains(cluster.undecided())) {
-            brief.add(cluster.undecided());
-        }
-        return brief;
+        return cluster.overview().brief();
     }
 
     /** How bad the headline is; empty if all is well. What asks for action is trouble, even if its findings are notes. */

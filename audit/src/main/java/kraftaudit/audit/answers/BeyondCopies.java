@@ -32,7 +32,7 @@ public final class BeyondCopies {
     static Optional<String> of(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
         return epoch(history, lastEpoch(history)).or(() -> records(history, recovery))
             .or(() -> leader(history, recovery).map(leader -> names.apply(List.of(leader.id())) + " led epoch " + leader.epoch()
-                + ", but no copy has the records of that epoch"));
+                + ", but the files contain no record of that epoch"));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class BeyondCopies {
             .ifPresent(start -> later.computeIfAbsent(start, key -> new ArrayList<>()).add(copy.id().name())));
         return later.entrySet().stream().findFirst().map(entry -> "leader-epoch-checkpoint in "
             + English.and(entry.getValue()) + " shows that epoch " + entry.getKey().epoch() + " began at offset "
-            + entry.getKey().startOffset() + ", but no copy has the records of that epoch");
+            + entry.getKey().startOffset() + ", but the files contain no record of that epoch");
     }
 
     private static Optional<String> records(CaptureHistory history, Recovery recovery) {

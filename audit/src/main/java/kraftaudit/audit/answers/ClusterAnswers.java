@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
-import kraftaudit.audit.PlanStep;
+import kraftaudit.audit.Triage;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.replay.Branch;
@@ -71,21 +71,16 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
-        boolean unchanged = last.change().isEmpty() && !voters.ids().isEmpty() && BeyondCopies.of(history, recovery).isEmpty();
-        List<Answer> brief = new ArrayList<>(List.of(
-            unchanged ? new CommittedVoters(voters.ids(), voters.reason() + "; no change") : voters, kip1262.brief(history)));
-        if (undecided != records || history.options().highWatermark().isPresent()) {
-            brief.add(undecided);
-        }
         return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from, report.leaders(), kip1262,
             undecided,
-            voters(history), found, Overview.of(report.analysis(), voters, brief));
+            voters(history), found, Overview.of(report.analysis(), voters));
     }
 
-    /** See {@link NextStart#under}. */
-    ClusterAnswers under(List<PlanStep> plan, ClusterReport report) {
+    /** With what depends on the diagnoses and the plan. */
+    ClusterAnswers under(Triage triage, ClusterReport report, Recovery recovery) {
+        List<Answer> brief = new Brief(this, report, recovery, triage).rows();
         return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262,
-            undecided, voters, findings, overview.under(plan, report.analysis()));
+            undecided, voters, findings, overview.under(triage.plan(), report.analysis(), brief));
     }
 
     /** All answers, in the order of every output. */

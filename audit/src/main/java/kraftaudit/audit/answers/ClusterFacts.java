@@ -1,8 +1,7 @@
 package kraftaudit.audit.answers;
 
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
@@ -26,7 +25,8 @@ final class ClusterFacts {
         if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
             return List.of();
         }
-        return Stream.of(leader(analysis), size(analysis), open(analysis)).<Answer>flatMap(Optional::stream).toList();
+        return Stream.<Answer>concat(Stream.of(leader(analysis), size(analysis), history(analysis)).flatMap(Optional::stream),
+            open(analysis).stream().map(NodeAnswer::doubt)).toList();
     }
 
     private static Optional<NodeAnswer> leader(Analysis analysis) {
@@ -39,7 +39,8 @@ final class ClusterFacts {
         Term last = terms.get(terms.size() - 1);
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
         String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + TimeWords.second(last.elected())
-            : "elected at " + TimeWords.second(last.elected()) + "; the log shows " + Names.count(terms.size(), "election");
+            : "elected at " + TimeWords.second(last.elected())
+                + (terms.size() == 1 ? "" : ", in the last of " + Names.count(terms.size(), "election"));
         return Optional.of(new NodeAnswer("Last leader", nodes.name(List.of(last.leader())), reason));
     }
 
@@ -47,40 +48,41 @@ final class ClusterFacts {
         ClusterState end = analysis.end().orElseThrow();
         String size = (end.isPartial() ? "at least " : "") + Names.count(end.count(Kind.BROKER), "broker") + ", "
             + Names.count(end.count(Kind.TOPIC), "topic") + ", " + Names.count(end.count(Kind.PARTITION), "partition");
+        return Optional.of(new NodeAnswer("Size", size, ""));
+    }
+
+    private static Optional<NodeAnswer> history(Analysis analysis) {
         return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
             String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
-            return new NodeAnswer("Size", size, "the log covers the " + (from.offset() == 0 ? "cluster's first " : "last ") + age
-                + "; `kraft-audit changes` lists what happened");
+            return new NodeAnswer("History", "The metadata log covers the " + (from.offset() == 0 ? "cluster's first " : "last ")
+                + age + ". Run `kraft-audit changes` to see what happened.", "");
         });
     }
 
-    private static Optional<NodeAnswer> open(Analysis analysis) {
+    private static List<String> open(Analysis analysis) {
         EndState end = EndState.of(analysis);
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
-        Map<String, String> open = new LinkedHashMap<>();
+        List<String> open = new ArrayList<>();
         if (quorum.voters().isEmpty()) {
-            open.put("the quorum still has a leader", "the voters are unknown");
+            open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
         } else if (quorum.hasNoLeader()) {
-            open.put("the quorum will elect a leader again", "too few voters were running when the copies were taken");
+            open.add("Too few voters were running to elect a leader. The files do not show whether the quorum will come back.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
-            open.put("the nodes are still running", "only `kraft-audit collect` records which processes are running");
+            open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "
+                + "collect`.");
         }
         if (end.orphans().isEmpty()) {
-            open.put("every replica is on a registered broker", "the copies do not show all brokers");
+            open.add("The files do not list all brokers, so a replica may be on a broker that no longer exists.");
         }
         if (end.outOfSync() > 0) {
-            open.put("all replicas will catch up", Names.count(end.outOfSync(), "partition")
-                + Names.verb(end.outOfSync(), "has", "have") + " a replica out of sync");
+            open.add(Names.count(end.outOfSync(), "partition") + Names.verb(end.outOfSync(), "has", "have")
+                + " a replica out of sync. The files do not show whether all replicas will catch up.");
         }
         if (!end.unchecked().isEmpty()) {
-            open.put("the stored broker settings are in force", "no text log shows the last start of "
-                + Nodes.of(analysis).brief(end.unchecked()));
+            open.add("No text log shows the last start of " + Nodes.of(analysis).brief(end.unchecked())
+                + ", so the audit cannot tell whether the dynamic broker settings were applied.");
         }
-        // Each question is followed by its own reason. That of the last one is the reason of the answer.
-        return open.entrySet().stream()
-            .map(question -> new NodeAnswer("Undecided", "whether " + question.getKey(), question.getValue()))
-            .reduce((earlier, next) -> new NodeAnswer("Undecided",
-                earlier.answer() + " (" + earlier.reason() + "); " + next.answer(), next.reason()));
+        return open;
     }
 }

@@ -27,8 +27,17 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
     }
 
     static CommittedVoters of(CaptureHistory history, Recovery recovery) {
+        return of(history, recovery, false);
+    }
+
+    /** For the first screen, which gives times instead of offsets. */
+    static CommittedVoters brief(CaptureHistory history, Recovery recovery) {
+        return of(history, recovery, true);
+    }
+
+    private static CommittedVoters of(CaptureHistory history, Recovery recovery, boolean brief) {
         if (history.main().isEmpty()) {
-            return new CommittedVoters(List.of(), "no copy holds a log or a checkpoint");
+            return new CommittedVoters(List.of(), "the files contain no metadata log or checkpoint");
         }
         Branch main = history.main().get();
         Optional<VoterSpan> last = main.spans().isEmpty() ? Optional.empty()
@@ -38,19 +47,20 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         if (voters.isEmpty()) {
             String appended = last.flatMap(VoterSpan::voters)
                 .map(set -> "; the last ones written are " + English.list(List.copyOf(set.ids()))).orElse("");
-            String why = recovery.provenEnd() == 0 ? "nothing in these copies proves a commit"
-                : last.map(VoterSpan::why).filter(w -> !w.isEmpty()).orElse("these copies do not name them");
+            String why = recovery.provenEnd() == 0 ? "nothing in these files proves a commit"
+                : last.map(VoterSpan::why).filter(w -> !w.isEmpty()).orElse("these files do not name them");
             return new CommittedVoters(List.of(), why + appended);
         }
         String pending = last.filter(l -> l.status().equals(Optional.of(Status.UNPROVEN)) && !l.voters().equals(voters))
             .flatMap(VoterSpan::voters)
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
-        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, span.get()) + pending
-            + (BeyondCopies.of(history, recovery).isPresent() ? "; later records are missing, and may change them" : ""));
+        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, span.get(), brief) + pending
+            + (BeyondCopies.of(history, recovery).isPresent() ? ", but the end of the log is missing and may contain a change"
+            : ""));
     }
 
-    private static String reason(CaptureHistory history, Branch main, VoterSpan span) {
+    private static String reason(CaptureHistory history, Branch main, VoterSpan span, boolean brief) {
         if (span.source() == VoterSource.STATIC) {
             boolean fromFiles = main.staticVoters().claim().isPresent() && history.options().staticVoters().isEmpty();
             return "a static quorum, " + (fromFiles ? "as listed in quorum-state" : "known from " + main.staticVoters().source());
@@ -62,6 +72,9 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         boolean checkpoint = record.get().kind() == Cause.Kind.CHECKPOINT;
         if (checkpoint && !main.held().isEmpty() && span.from() <= main.held().startOffset()) {
             return "proven since the log begins";
+        }
+        if (brief) {
+            return "proven" + (checkpoint ? " by a checkpoint" : When.text(", last set at ", record.get().timestamp()));
         }
         return "proven; " + (checkpoint ? "in the checkpoint that ends at " + (record.get().offset() + 1)
             : "since the high watermark reached offset " + (record.get().offset() + 1)

@@ -3,6 +3,9 @@ package kraftaudit.audit.answers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -20,6 +23,16 @@ public final class Copies {
         return history.series().current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter.id())))
             .filter(copy -> voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())))
             .toList();
+    }
+
+    /** Such as {@code controllers 1 and 4}. The copies keep their own names if a node has several, or is not known. */
+    public static String owners(Analysis analysis, List<String> copies) {
+        List<CopyHistory> all = analysis.cluster().copies();
+        List<Integer> ids = all.stream().filter(copy -> copies.contains(copy.id().name()))
+            .flatMapToInt(copy -> copy.id().nodeId().stream())
+            .filter(id -> all.stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(id))).count() == 1)
+            .sorted().boxed().toList();
+        return ids.size() == copies.size() ? Nodes.of(analysis).name(ids) : English.and(copies);
     }
 
     /**

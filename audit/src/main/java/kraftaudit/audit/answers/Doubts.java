@@ -41,11 +41,11 @@ final class Doubts {
                 .at(change.appended().timestamp())));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, leader,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
-                + ", but no copy has the records of that epoch"))
+                + ", but the files contain no record of that epoch"))
             .about(List.of(leader.id()))));
         if (recovery.provenEnd() == 0) {
             doubts.add(Assessment.of(Urgency.UNCERTAIN, history.clusterIds(), history.main().isEmpty()
-                ? withoutRecords(report.analysis()) : "Nothing in these copies is proven committed."));
+                ? withoutRecords(report.analysis()) : "The files do not prove that any metadata record was committed."));
         }
         if (recovery.lastProven().flatMap(VoterSpan::voters).isPresent() && !recovery.majorityHere()
             && !recovery.missing().isEmpty()) {
@@ -59,40 +59,39 @@ final class Doubts {
         boolean allStart = !start.nodes().isEmpty() && start.nodes().stream().allMatch(node ->
             node.result() == NextStart.Result.STARTS && !node.unexamined().contains(NextStart.Unexamined.SETTINGS));
         if (!allStart || start.problems().stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
-            return "No copy holds a record of the metadata log.";
+            return "The files contain no metadata records.";
         }
-        return "Nothing that was examined keeps "
+        return "The audit found nothing that keeps "
             + Nodes.of(analysis).brief(start.nodes().stream().map(NextStart.NodeStart::id).toList())
-            + " from starting. No copy holds a record of the metadata log, so the cluster is new or was formatted again.";
+            + " from starting. The files contain no metadata records, so the cluster is new or was formatted again.";
     }
 
     private static Assessment missingVoters(Analysis analysis, Recovery recovery) {
         CaptureHistory history = analysis.cluster();
         List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().sorted().toList();
         String controllers = Nodes.of(analysis).brief(missing);
-        String unseen = "The quorum may have committed records that are in none of these copies.";
+        String unseen = "The quorum may have committed records that are missing from these files.";
         // A copy with another directory id, or without any id, can still be of a controller.
         boolean perhaps = history.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains));
         if (perhaps) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies do not cover a majority of the voters: none is known "
-                + "to come from " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but has no metadata log "
+                + "that it can match to " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);
         }
         String voters = Stream.concat(recovery.present().stream().map(Voter::id), missing.stream()).distinct().sorted()
             .map(String::valueOf).collect(Collectors.joining(","));
         List<Action> copyOrRecover = List.of(
-            Action.of(Action.Type.CHECK, missing, "Copy the log directory, and repeat the audit with it."),
+            Action.collect(missing),
             Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, recover the quorum from these "
-                + "copies. Otherwise skip this step. Do not format a controller again: the brokers would rename their partition "
-                + "folders to *-stray.")
+                + "files. Otherwise skip this step. Do not reformat a controller, because the brokers would rename their "
+                + "partition folders to *-stray.")
                 .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The copies do not cover a majority of the voters: the files of "
-                + controllers
-                + " are missing.").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but lacks the metadata "
+                + "of " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
         }
-        return Assessment.of(Urgency.AT_RISK, MAJORITY, "No controller was copied, so the files cannot show whether the quorum "
-            + "still works.").as(Assessment.Role.CAUSE).about(missing)
+        return Assessment.of(Urgency.AT_RISK, MAJORITY, "The audit has no controller's files, so it cannot tell whether the "
+            + "quorum still works.").as(Assessment.Role.CAUSE).about(missing)
             .because(unseen + " If the controllers' disks are gone, the brokers hold the only metadata that is left.")
             .needs(holdStoppedBrokers(analysis).stream().toList()).needs(copyOrRecover);
     }
@@ -102,7 +101,7 @@ final class Doubts {
         List<Integer> stopped = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id)
             .filter(id -> analysis.replicas().liveness(id).isKnownDown()).toList();
         return stopped.isEmpty() ? Optional.empty() : Optional.of(Action.of(Action.Type.HOLD, stopped, "Leave Kafka stopped "
-            + "until a new audit with the copy of a controller shows that a start is safe. A broker's own metadata does not "
-            + "show what happened while it was down, so a start may discard messages."));
+            + "until a new audit with a controller's files shows that a start is safe. A broker's own metadata does not show "
+            + "what happened while it was down, so a start may discard messages."));
     }
 }

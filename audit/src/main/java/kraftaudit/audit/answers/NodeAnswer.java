@@ -18,6 +18,11 @@ import kraftaudit.audit.words.Names;
 /** An answer about the nodes: their next start, the migration from ZooKeeper, or an upgrade. */
 public record NodeAnswer(String question, String answer, String reason) implements Answer {
 
+    /** A row of the first screen about something that the files leave open. */
+    static NodeAnswer doubt(String sentences) {
+        return new NodeAnswer("Uncertain", sentences, "");
+    }
+
     /** The next start comes first. */
     static List<NodeAnswer> of(Analysis analysis, NextStart start) {
         return Stream.of(Optional.of(start(start, analysis.replicas().areExamined())),

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Analysis;
@@ -50,7 +49,7 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         return IncidentWords.headline(incident, losses.getOrDefault(incident, ""));
     }
 
-    static Overview of(Analysis analysis, CommittedVoters voters, List<Answer> brief) {
+    static Overview of(Analysis analysis, CommittedVoters voters) {
         List<NodeAnswer> ofNodes = NodeAnswer.of(analysis, NextStart.of(analysis));
         List<String> nodes = new ArrayList<>();
         copied(analysis.cluster(), voters.ids(), "voter").ifPresent(nodes::add);
@@ -61,17 +60,16 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
             analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes(),
                 Nodes.of(analysis)::brief),
-            Stream.concat(brief.stream(), ofNodes.stream().skip(1)).toList(), ofNodes,
-                NextStart.of(analysis),
+            List.of(), ofNodes, NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
                 Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),
             ClusterFacts.of(analysis));
     }
 
     /** See {@link NextStart#under}. */
-    Overview under(List<PlanStep> plan, Analysis analysis) {
+    Overview under(List<PlanStep> plan, Analysis analysis, List<Answer> rows) {
         NextStart planned = start.under(plan, analysis.cluster());
-        return new Overview(coverage, examined, incidents, routine, brief, NodeAnswer.of(analysis, planned), planned, losses,
+        return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, losses,
             facts);
     }
 

@@ -58,7 +58,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         CaptureHistory history = analysis.cluster();
         Optional<Integer> level = level(history);
         if (level.isEmpty()) {
-            return new Readiness(State.UNKNOWN, List.of(), "these copies do not show metadata.version");
+            return new Readiness(State.UNKNOWN, List.of(), "the files do not show metadata.version");
         }
         int first = profile.firstLevel();
         String provisional = profile.provisional() ? " (provisional)" : "";
@@ -85,7 +85,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         boolean onlyFormatted = file.filter(facts -> facts.id().endOffset() == 0).isPresent();
         if (onlyFormatted || file.isEmpty() && logged.filter(Step::known).isEmpty()) {
             return new Readiness(State.UNKNOWN, List.of(), "metadata.version is " + shown + source
-                + ", and these copies do not show whether a cluster id is recorded");
+                + ", and the files do not show whether a cluster id is recorded");
         }
         return new Readiness(State.BROKEN, List.of(), "metadata.version is " + shown + ", and no cluster id is recorded"
             + (profile.provisional() ? " (provisional)" : ""));
@@ -112,11 +112,13 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
 
     /** For the first screen: what blocks an upgrade is the same for nearly every cluster. */
     Answer brief(CaptureHistory history) {
-        if (state != State.NOT_NEEDED) {
-            return asCheck();
-        }
-        return new NodeAnswer(CHECK,
-            "not applicable at metadata.version " + MetadataVersions.name(level(history).orElseThrow()), "KIP-1262");
+        return new NodeAnswer(CHECK, state == State.UNKNOWN ? "uncertain" : asCheck().answer(), switch (state) {
+            case NOT_NEEDED -> "metadata.version " + MetadataVersions.name(level(history).orElseThrow())
+                + " has no cluster id record, see KIP-1262";
+            case RECORDED -> history.clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
+            case BROKEN -> "the cluster id is not recorded as KIP-1262 requires";
+            case UNKNOWN -> reason;
+        });
     }
 
     /** The newest checkpoint with a level, for copies whose log has none. Until a node has run, its bootstrap file counts. */

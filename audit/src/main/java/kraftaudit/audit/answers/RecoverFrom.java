@@ -47,22 +47,40 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
             return new RecoverFrom(Optional.empty(), "no copy holds a record or a checkpoint");
         }
         Recovery.Ranked best = recovery.best().get();
-        List<String> reasons = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        lacking(recovery, best, history.series()).ifPresent(others::add);
+        recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy()) && history.series().isCurrent(copy))
+            .limit(NAMED).forEach(copy -> others.add(copy + " has a bad checkpoint"));
+        return new RecoverFrom(Optional.of(best.copy()), String.join("; ", reasons(history, recovery, names, others)));
+    }
+
+    /** Clauses on why there may be records that the best copy lacks. */
+    static List<String> signsOfMore(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names) {
+        Recovery.Ranked best = recovery.best().orElseThrow();
+        List<String> signs = new ArrayList<>();
         List<String> unread = history.series().current().stream().filter(copy -> !copy.scan().readWholeLog())
             .map(copy -> copy.id().name()).sorted().toList();
         if (!unread.isEmpty()) {
-            reasons.add("NOT YET: the " + (unread.size() == 1 ? "log of " + unread.get(0) + " was"
+            signs.add("the " + (unread.size() == 1 ? "log of " + unread.get(0) + " was"
                 : "logs of " + English.and(unread) + " were") + " not read, and may hold more");
         }
         // The other voters can have elected another leader, and gone on without what this one wrote.
         history.copy(best.copy()).flatMap(copy -> MinorityLeader.last(copy.state()))
-            .ifPresent(leader -> reasons.add("NOT YET: the last leader in this copy had the votes of only " + leader.granted()
-                + " of the "
+            .ifPresent(leader -> signs.add("the last leader in this log had the votes of only " + leader.granted() + " of the "
                 + leader.inForce().value().orElseThrow().ids().size() + " voters, and the others may have gone on without it"));
-        BeyondCopies.of(history, recovery, names).ifPresent(sign -> reasons.add("NOT YET: " + sign));
+        BeyondCopies.of(history, recovery, names).ifPresent(signs::add);
         history.series().current().stream().filter(copy -> copy.held().firstBreak().isPresent()
             && copy.held().lastEpoch().orElse(-1) > best.lastEpoch()).findFirst().ifPresent(copy ->
-            reasons.add("NOT YET: " + copy.id().name() + " has a later epoch behind a break in its log"));
+            signs.add(copy.id().name() + " has a later epoch behind a break in its log"));
+        return signs;
+    }
+
+    /** Clauses on what speaks for and against the best copy, around those about the other copies. */
+    static List<String> reasons(CaptureHistory history, Recovery recovery, Function<List<Integer>, String> names,
+        List<String> others) {
+        Recovery.Ranked best = recovery.best().orElseThrow();
+        List<String> reasons = new ArrayList<>();
+        signsOfMore(history, recovery, names).forEach(sign -> reasons.add("NOT YET: " + sign));
         if (recovery.badCheckpoints().contains(best.copy())) {
             reasons.add("its checkpoint is WRONG or damaged, and Kafka would start from it");
         }
@@ -77,19 +95,16 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         if (!history.series().isCurrent(best.copy())) {
             reasons.add("it is from an EARLIER capture, because the newest holds less");
         }
-        lacking(recovery, best, history.series()).ifPresent(reasons::add);
-        recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy()) && history.series().isCurrent(copy))
-            .limit(NAMED)
-            .forEach(copy -> reasons.add(copy + " has a bad checkpoint"));
+        reasons.addAll(others);
         if (best.lacksUnproven() > 0) {
             String records = English.count(best.lacksUnproven(), "undecided record");
             reasons.add(best.brokenAt().isPresent() ? "its log has a break, and a start from it loses " + records
-                : "other copies hold " + records + " that " + best.copy() + " lacks");
+                : "it lacks " + English.count(best.lacksUnproven(), "record") + " that other nodes may have committed");
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
             reasons.add(names.apply(recovery.missing().stream().map(Voter::id).distinct().toList()) + " may have later records");
         }
-        return new RecoverFrom(Optional.of(best.copy()), String.join("; ", reasons));
+        return reasons;
     }
 
     /** What the other copies lack; empty if there are none. */

@@ -51,15 +51,15 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
 
     /** What to do at once, as one sentence with a full stop. */
     public String advice() {
-        return advice(ids -> Names.nodes("controller", ids));
+        return advice(ids -> Names.nodes(holder.id().nodeId().stream().anyMatch(ids::contains) ? "node" : "controller", ids));
     }
 
     /** @param names says what to call some nodes */
     public String advice(Function<List<Integer>, String> names) {
         List<Integer> ids = controllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).distinct().sorted().boxed()
             .toList();
-        return "Stop " + names.apply(ids) + " now:" + Names.verb(ids.size(), "it was", "they were")
-            + " formatted again, and the new metadata log will replace the old one on "
-            + holder.id().nodeId().stream().mapToObj(id -> "node " + id).findFirst().orElse(holder.id().name()) + ".";
+        return "Stop " + names.apply(ids) + " now, before" + Names.verb(ids.size(), "its", "their")
+            + " newly formatted metadata log overwrites the old one on "
+            + holder.id().nodeId().stream().mapToObj(id -> names.apply(List.of(id))).findFirst().orElse(holder.id().name()) + ".";
     }
 }

@@ -13,7 +13,7 @@ final class VoterChangeWords {
     static String written(Transition change) {
         return "The change " + effect(change) + ". "
             + (change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader") + " wrote it"
-            + When.text(" at ", change.appended().timestamp()) + " (offset " + change.offset() + ").";
+            + When.text(" at ", change.appended().timestamp()) + " (metadata offset " + change.offset() + ").";
     }
 
     private static String effect(Transition change) {
@@ -26,17 +26,17 @@ final class VoterChangeWords {
 
     static String lost(CaptureHistory history, Transition change) {
         Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
-        return subject(change) + " (offset " + change.offset() + ") was lost: "
-            + next.map(leader -> "controller " + leader.id() + " took over").orElse("the quorum went on")
-            + " without that record.";
+        return subject(change) + " was lost, because "
+            + next.map(leader -> "controller " + leader.id() + " became leader").orElse("the quorum went on")
+            + " without that change.";
     }
 
-    /** Such as {@code Adding controller 4}. */
+    /** Such as {@code The addition of controller 4}. */
     private static String subject(Transition change) {
         if (!change.onlyAdded().isEmpty()) {
-            return "Adding " + Names.nodes("controller", change.onlyAdded());
+            return "The addition of " + Names.nodes("controller", change.onlyAdded());
         }
         return change.onlyRemoved().isEmpty() ? "A change of the voters"
-            : "Removing " + Names.nodes("controller", change.onlyRemoved());
+            : "The removal of " + Names.nodes("controller", change.onlyRemoved());
     }
 }

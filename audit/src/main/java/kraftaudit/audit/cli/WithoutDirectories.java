@@ -65,9 +65,9 @@ final class WithoutDirectories {
                 + "directories of log.dirs, Kafka does not start: mount the disk or, for a new node, run kafka-storage.sh format "
                 + "with the cluster's id.");
         } else {
-            page.line(0, 2, "No formatted log directory was found, so nothing else was audited. No host name was looked up, and "
-                + "no port or certificate was tried. A new node also needs kafka-storage.sh format with the cluster's id, unless "
-                + "its image runs that.");
+            page.line(0, 2, "No formatted log directory was found, so nothing else was audited. Host names, ports and "
+                + "certificates were not tested. A new node must also be formatted with kafka-storage.sh and the cluster's id, "
+                + "unless its container image does that.");
         }
         return page.toString();
     }
@@ -81,7 +81,7 @@ final class WithoutDirectories {
         page.line(0, 0, switch (hasUnused && answer == SettingsAlone.Answer.NO_OBSTACLE ? SettingsAlone.Answer.UNKNOWN : answer) {
             case REFUSED -> "Kafka will not start with these settings.";
             case IMPAIRED -> "Each node accepts its settings, but the cluster will not work as it should.";
-            case UNKNOWN -> "As far as they could be checked, these settings do not keep Kafka from starting.";
+            case UNKNOWN -> "Nothing was found that keeps Kafka from starting, but some settings could not be checked.";
             case NO_OBSTACLE -> "Nothing in these settings keeps Kafka from starting.";
         }).blank();
         alone.nodes().stream().filter(node -> !node.acceptance().refusals().isEmpty()).forEach(node -> {
@@ -93,11 +93,14 @@ final class WithoutDirectories {
             .forEach(variable -> page.line(0, 2, variable.name() + " has no effect. Did you mean " + variable.meant() + "?"));
         alone.nodes().stream().filter(node -> node.acceptance().refusals().isEmpty()).forEach(node -> {
             List<String> doubts = node.acceptance().doubts().stream().map(Doubt::words).distinct().toList();
-            page.line(0, 2, "No value in " + name(node) + " is one that " + (node.release().isEmpty() ? "every release of " : "")
-                + kafka(node) + " refuses." + (doubts.isEmpty() ? "" : " Not examined: " + English.and(doubts) + "."));
+            String scope = node.release().isPresent() ? " for " + kafka(node) + "."
+                : ". The Kafka release is unknown, so a value counts as valid if any release accepts it.";
+            page.line(0, 2, "No invalid value was found in " + name(node) + scope
+                + (doubts.isEmpty() ? "" : " Not examined: " + English.and(doubts) + "."));
         });
         if (!alone.absent().isEmpty()) {
-            page.line(0, 2, "The voters include " + Names.nodes("node", alone.absent()) + ", whose settings are not here.");
+            page.line(0, 2, "controller.quorum.voters lists " + Names.nodes("node", alone.absent())
+                + ", whose settings were not given to the audit.");
         }
         page.blank();
     }

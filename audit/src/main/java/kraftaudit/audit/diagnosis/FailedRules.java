@@ -26,8 +26,8 @@ final class FailedRules {
         String rules = (failed.size() == 1 ? "rule " : "rules ") + English.and(failed);
         return Optional.of(Assessment.of(Urgency.ACT_NOW, FailedRules.class, "Do not start any node yet: kraft-audit itself "
             + "failed in " + rules + ", so it cannot tell whether a start is safe.")
-            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep every copy. Report the error that "
-                + "this "
-                + "command shows, and repeat the audit with a release that fixes it.").tool("audit", "--details")));
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied. "
+                + "Report the error that this command shows, and repeat the audit with a release that fixes it.").tool("audit",
+                "--details")));
     }
 }

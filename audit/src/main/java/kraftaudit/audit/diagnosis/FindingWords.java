@@ -39,20 +39,9 @@ public final class FindingWords {
         return place.isEmpty() ? place.copy() : place.text();
     }
 
-    /** The values that were found, and their place, as a sentence below a summary. */
-    static String detail(Finding finding) {
-        return "In detail: " + clauseWithPlace(finding) + ".";
-    }
-
-    /** What was found and its place, below a summary that already names the subject. */
+    /** What was found, below a summary that already names the subject and the node. */
     static String found(Finding finding) {
-        return IncidentWords.sentence(clause(finding.found()) + " (" + where(finding) + ")");
-    }
-
-    /** Only the place, below a summary that needs no further values. */
-    static String pointer(Finding finding) {
-        String place = where(finding);
-        return place.isEmpty() ? detail(finding) : "See " + place + ".";
+        return IncidentWords.sentence(clause(finding.found()));
     }
 
     private static String clauseWithPlace(Finding finding) {

@@ -118,7 +118,8 @@ final class Planner {
             return Optional.empty();
         }
         return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node, and "
-            + "concatenate the verified.txt files into one. The second command reads it and says whether you can start.",
+            + "concatenate the verified.txt files into one. Then run the second command, which says whether it is safe to start "
+            + "Kafka.",
             List.of(), changes.stream().map(Task::verification).toList()));
     }
 

@@ -3,7 +3,6 @@ package kraftaudit.audit.diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
@@ -26,23 +25,17 @@ final class QuorumFaults {
     private QuorumFaults() {
     }
 
-    /** @param evidence the sentence on what shows it */
-    private record Fault(Urgency urgency, String what, String why, List<Action> steps, Function<Finding, String> evidence) {
+    private record Fault(Urgency urgency, String what, String why, List<Action> steps) {
         Fault(String what, String why, Action... steps) {
             this(what, why, List.of(steps));
         }
 
         Fault(String what, String why, List<Action> steps) {
-            this(Urgency.AT_RISK, what, why, steps, FindingWords::detail);
+            this(Urgency.AT_RISK, what, why, steps);
         }
 
         Fault as(Urgency other) {
-            return new Fault(other, what, why, steps, evidence);
-        }
-
-        /** Its own words say all that an operator needs, so the values of the finding are left to --details. */
-        Fault withoutValues() {
-            return new Fault(urgency, what, why, steps, FindingWords::pointer);
+            return new Fault(other, what, why, steps);
         }
     }
 
@@ -62,7 +55,7 @@ final class QuorumFaults {
         }
         return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
-            .because(fault.evidence().apply(finding))
+            .because(scene.evidence())
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
     }
 
@@ -70,11 +63,11 @@ final class QuorumFaults {
     private static Assessment over(Scene scene, long corrected) {
         Finding finding = scene.finding();
         boolean ofClusterId = finding.ruleId().equals("M10");
-        String summary = ofClusterId ? checkFails(scene) + "the record that metadata.version required " + scene.place()
-            + " was only written at offset " + corrected + "."
+        String summary = ofClusterId ? checkFails(scene) + "the cluster id was recorded late, at metadata offset " + corrected
+            + " instead of " + scene.place() + "."
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
         return Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary).about(scene.concerned())
-            .at(finding.where().timestamp().orElse(-1)).because(FindingWords.detail(finding))
+            .at(finding.where().timestamp().orElse(-1)).because(scene.evidence())
             .needs(ofClusterId ? List.of(checkBuild(scene)) : List.of());
     }
 
@@ -82,10 +75,10 @@ final class QuorumFaults {
         Finding finding = scene.finding();
         return Assessment.of(Urgency.UNCERTAIN, finding.ruleId(), "The metadata log of " + scene.nodeName()
             + " goes much further than those of the controllers.").about(scene.node()).as(Assessment.Role.DETAIL)
-            .because("Either the controllers were copied long before it, or they have lost metadata.")
-            .because(FindingWords.pointer(finding))
+            .because("Either the controllers' files were copied much earlier, or the controllers have lost metadata.")
+            .because(scene.evidence())
             .needs(Action.of(Type.CHECK, scene.voters(), "Copy the log directory again, and repeat the audit. If the controllers "
-                + "are down, start none of them before that."));
+                + "are down, keep them stopped until then."));
     }
 
     /** Each table passes a rule that it does not have to the next; the last one answers null. */
@@ -129,7 +122,7 @@ final class QuorumFaults {
                     + "voters have elected a leader of their own."),
                 Action.of(Type.FOLLOW_UP, "If there is no second leader, start the other voters first, and then "
                     + scene.concernedName() + ", one at a time. Restart each controller once more after it has caught up."))
-                .as(Urgency.ACT_NOW).withoutValues();
+                .as(Urgency.ACT_NOW);
             default -> ofVoters(scene);
         };
     }
@@ -202,10 +195,10 @@ final class QuorumFaults {
             case "V17" -> new Fault("The log shows " + scene.leaderName() + " changing other voters as soon as it became leader.",
                 NOT_KAFKA, review, scene.dump());
             case "V22" -> new Fault("The voters were set by hand " + scene.place() + ", and not by a leader.",
-                "That is how a quorum is recovered after it has lost its majority. Committed records that the chosen copy "
-                    + "lacked were lost.", Action.of(Type.FOLLOW_UP, "If you recovered " + scene.votersName() + " yourself, "
-                    + "keep the recovery's manifest.json with your records. Otherwise find out who replaced the metadata log."))
-                .withoutValues();
+                "That is how a quorum is recovered after it has lost its majority. Such a recovery keeps one node's log, and "
+                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "If you recovered "
+                    + scene.votersName() + " yourself, keep the recovery's manifest.json with your records. Otherwise find out "
+                    + "who replaced the metadata log."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -260,21 +253,20 @@ final class QuorumFaults {
     }
 
     private static Action checkBuild(Scene scene) {
-        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs, since no release up to 4.4 has "
-            + "KIP-1262. If your build gives this record another key, or introduces it at another metadata.version, repeat the "
-            + "audit with those numbers in --profile. Otherwise the build has a bug, which its makers should know about.");
+        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs. No release up to 4.4 writes the "
+            + "cluster id record (KIP-1262), so the audit has to assume how it is stored. If your build stores it differently, "
+            + "see `kraft-audit explain profile`. Otherwise report this as a bug in the build.");
     }
 
     private static Fault ofClusterId(Scene scene) {
         String fails = checkFails(scene);
         Action build = checkBuild(scene);
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
-            + "format every new node with --cluster-id. A node that was formatted without that option needs the record to learn "
-            + "the id.");
+            + "format every new node with --cluster-id. Without the record, a new node has no other way to learn the id.");
         return switch (scene.finding().ruleId()) {
-            case "M10" -> new Fault(fails + "metadata.version requires a cluster id record that is missing.",
-                "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 allows the "
-                    + "level as an unstable feature, but does not have KIP-1262.", build, keepId).withoutValues();
+            case "M10" -> new Fault(fails + "the cluster id record is missing, although this metadata.version requires it.",
+                "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts this "
+                    + "version as an unstable feature, but never writes the record.", build, keepId);
             case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",
                 "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
                 keepId);
@@ -286,10 +278,10 @@ final class QuorumFaults {
             case "M13" -> new Fault(fails + "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
                 + "it.", "An upgrade wrote its records in the wrong order, or this build of Kafka uses that record key for "
                 + "something else.", build);
-            case "M14" -> new Fault(fails + scene.concernedName() + " has another cluster id than the metadata log.",
+            case "M14" -> new Fault(fails + scene.concernedName() + " and the metadata log have different cluster ids.",
                 "The node was formatted with the wrong id, or its directory is from another cluster.",
-                scene.hold("Do not start the node until you know which cluster its directory belongs to. If it is another one, "
-                    + "do not edit meta.properties. If it is this one, keep a copy of that file and correct its cluster.id."));
+                scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
+                    + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
             case "M16" -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
                 "The id of " + scene.nodeName() + " differs from that of other nodes. Its volume is from another cluster, or "
                     + "`kafka-storage.sh format` got a new random id on each node.",
@@ -337,7 +329,7 @@ final class QuorumFaults {
                 Action.of(Type.STOP, "Stop " + scene.votersName() + " now. If they elect a leader, the brokers discard their own "
                     + "metadata."), Action.of(Type.CHECK, "See how much only " + scene.nodeName() + " has, and which part of it "
                     + "is proven.").tool("compare", "")).as(Urgency.ACT_NOW);
-            case "R08" -> new Fault("Committed records are missing from the copies of the controllers.",
+            case "R08" -> new Fault("Committed records are missing from the controllers' files.",
                 "Disks were lost or restored, or not copied in full. These voters could elect a leader that lacks the records.",
                 scene.holdAll(), Action.of(Type.CHECK, scene.voters(), "Look for a disk or a backup whose metadata log goes "
                     + "further, and repeat the audit with it.")).as(Urgency.ACT_NOW);

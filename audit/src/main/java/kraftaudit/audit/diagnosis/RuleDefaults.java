@@ -50,11 +50,11 @@ final class RuleDefaults {
     static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
         return switch (finding.ruleId()) {
-            case "F14" -> Optional.of(new Headline("The copy of " + scene.nodeName()
-                + (finding.severity() == Severity.NOTE ? " may lack" : " lacks") + " part of its metadata log.",
+            case "F14" -> Optional.of(new Headline("The files of " + scene.nodeName() + (finding.severity() == Severity.NOTE
+                ? " may lack" : " lack") + " part of its metadata log.",
                 FindingWords.found(finding)));
             case "C06" -> Optional.of(new Headline("A checkpoint of " + scene.nodeName() + " goes beyond the end of its "
-                + "metadata log.", FindingWords.pointer(finding)));
+                + "metadata log.", scene.evidence()));
             default -> Optional.empty();
         };
     }

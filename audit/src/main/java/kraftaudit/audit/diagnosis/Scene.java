@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.Locator;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.history.QuorumSigns;
@@ -79,7 +80,16 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     /** Such as {@code at offset 10}. */
     String place() {
         OptionalLong offset = finding.where().offset();
-        return offset.isPresent() ? "at offset " + offset.getAsLong() : "in a checkpoint of " + nodeName();
+        return offset.isPresent() ? "at metadata offset " + offset.getAsLong() : "in a checkpoint of " + nodeName();
+    }
+
+    /** A sentence on where the finding shows. Its values are left to --details. */
+    String evidence() {
+        Locator place = Locator.of(finding.where());
+        if (!node().isEmpty() && place.offset() >= 0) {
+            return "See offset " + place.offset() + " in the metadata log of " + nodeName() + ".";
+        }
+        return finding.where().place().map(known -> "See " + known.file() + ".").orElseGet(() -> FindingWords.sentence(finding));
     }
 
     /** Only a current copy of a known node can justify keeping that node down; an earlier capture cannot. */
@@ -98,7 +108,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
     }
 
     Action holdAll() {
-        return Action.of(Type.HOLD, "Do not start any node that is down, and keep every copy.");
+        return Action.of(Type.HOLD, "Do not start any node that is down, and keep all the files that you copied.");
     }
 
     Action compare(Type type) {

@@ -2,9 +2,10 @@ package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
@@ -65,7 +66,7 @@ public final class Sources {
             missing.add(logsOf(absent.size()) + nodes.brief(absent));
         }
         int present = voters.size() - absent.size();
-        String examined = present == 0 ? English.count(analysis.cluster().copies().size(), "copy") + " of the metadata log"
+        String examined = present == 0 ? logsOf(copied.size()) + (copied.isEmpty() ? "unknown nodes" : nodes.brief(copied))
             : logsOf(present) + share(present, voters.size(), "voter");
         boolean isNew = analysis.last().offset() < 0 && analysis.nodes().stream().noneMatch(NodeCopy::hasFolders)
             && analysis.nodes().stream().map(NodeCopy::id).toList().containsAll(absent);
@@ -135,10 +136,10 @@ public final class Sources {
             limits.add("some log directories of " + nodes.brief(partly));
         }
         if (!listed.isEmpty()) {
-            limits.add("contents of the segments on " + nodes.brief(listed) + " (the copy only lists the files)");
+            limits.add("contents of the segments on " + nodes.brief(listed) + " (the archive has only a list of them)");
         }
         if (!excerpts.isEmpty()) {
-            limits.add("folders that the copy of " + nodes.brief(excerpts) + " leaves out");
+            limits.add("folders that were not copied from " + nodes.brief(excerpts));
         }
         return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", copies.stream().map(NodeCopy::id).toList(), limits,
             nodes.brokers().isEmpty() ? "" : "the brokers' whole log directories");
@@ -192,16 +193,31 @@ public final class Sources {
 
     /** Rows of a name and its words: what was examined, what was not, and the one thing to add. */
     public static List<List<String>> rows(List<Examined> examined) {
-        List<List<String>> rows = new ArrayList<>();
-        String done = joined(examined, Examined::examined);
-        rows.add(List.of("Examined", done.isEmpty() ? "nothing" : done));
-        rows.add(List.of("Not examined", joined(examined, Examined::missing)));
-        examined.stream().map(Examined::toAdd).filter(words -> !words.isEmpty()).findFirst()
-            .ifPresent(words -> rows.add(List.of("To learn more", "add " + words)));
-        return rows;
+        Map<String, String> rows = new LinkedHashMap<>();
+        lines(examined).forEach(line -> rows.merge(line.get(0), line.get(1), (first, next) -> first + "; " + next));
+        return rows.entrySet().stream().map(row -> List.of(row.getKey(), row.getValue())).toList();
     }
 
-    private static String joined(List<Examined> examined, Function<Examined, String> words) {
-        return examined.stream().map(words).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+    /** The same with a row for each source. The sources that are missing altogether share one. */
+    public static List<List<String>> lines(List<Examined> examined) {
+        List<List<String>> lines = new ArrayList<>();
+        examined.forEach(one -> add(lines, "Examined", one.examined()));
+        if (lines.isEmpty() && !examined.isEmpty()) {
+            add(lines, "Examined", "nothing");
+        }
+        Map<Boolean, List<Examined>> absent = examined.stream()
+            .collect(Collectors.partitioningBy(one -> one.extent() == Extent.NOT_EXAMINED
+                && one.source() != Source.METADATA_LOG));
+        absent.get(false).forEach(one -> add(lines, "Not examined", one.missing()));
+        add(lines, "Not examined", English.list(absent.get(true).stream().map(Examined::missing).toList()));
+        examined.stream().map(Examined::toAdd).filter(words -> !words.isEmpty()).findFirst()
+            .ifPresent(words -> add(lines, "To learn more", "add " + words + " to the audit"));
+        return lines;
+    }
+
+    private static void add(List<List<String>> lines, String name, String words) {
+        if (!words.isEmpty()) {
+            lines.add(List.of(name, words));
+        }
     }
 }

@@ -95,7 +95,8 @@ final class StepWords {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : "Write the repair script" + (who.isEmpty() || pods.isPresent() ? "" : ", and copy its folder to " + who)
+                : "Generate the repair script with this command" + (who.isEmpty() || pods.isPresent() ? ""
+                    : ", and copy the folder `" + Script.FOLDER + "` to " + who)
                 + ". The script deletes nothing, and its --dry-run option shows what it would do.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
@@ -121,7 +122,7 @@ final class StepWords {
         if (ids.stream().allMatch(id -> nodes.liveness(id).isKnownDown())) {
             return "";
         }
-        return ids.size() == 1 ? " if it is down" : " (those that are down)";
+        return ids.size() == 1 ? " if it is down" : " if they are down";
     }
 
     private String whileStopped(Action action) {

@@ -73,7 +73,7 @@ public final class ClusterIdWords {
             case "M11" -> "the metadata.version was raised without a new cluster id record";
             case "M12" -> "a second, different cluster id is recorded";
             case "M13" -> "the cluster id was recorded before the metadata.version supported it";
-            case "M14" -> "a node has another cluster id than the metadata log";
+            case "M14" -> "a node and the metadata log have different cluster ids";
             case "M17" -> "a checkpoint does not have exactly one cluster id record";
             default -> "the cluster id records are not as KIP-1262 requires";
         };

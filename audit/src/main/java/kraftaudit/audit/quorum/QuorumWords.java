@@ -139,7 +139,7 @@ public final class QuorumWords {
     /** Up to which high watermark the log is proven, as a sentence. */
     public static String provenUpTo(Branch main) {
         if (main.provenEnd() == 0) {
-            return "Nothing in these copies is proven committed.";
+            return "The files do not prove that any metadata record was committed.";
         }
         long end = main.held().endOffset();
         String ofAll = main.provenEnd() <= end ? " of " + Names.number(end) : "";

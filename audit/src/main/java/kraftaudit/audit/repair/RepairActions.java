@@ -21,7 +21,7 @@ import kraftaudit.replay.state.Entity;
 
 /** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
 public final class RepairActions {
-    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. That audit needs ";
+    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. ";
 
     private final Analysis analysis;
     private final RestartModel model;
@@ -59,9 +59,9 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. The script writes them to the folder that you set as OLD, "
-            + "where kafka-dump-log.sh --print-data-log can read them, and lists them as SAVED in offsets.csv. These messages "
-            + "leave their topics, and no others do. You can produce them again after the start.";
+        String text = "Save the messages that Kafka cannot keep. In the command, set OLD to a backup folder. These messages, and "
+            + "no others, will disappear from their topics. They are marked SAVED in offsets.csv. You can read them from the "
+            + "backup with kafka-dump-log.sh --print-data-log, and produce them again later.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
@@ -75,13 +75,13 @@ public final class RepairActions {
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
             : "Make Kafka elect only complete replicas as leaders for "
-                + Names.count(repair.batch().elections().size(), "partition") + ". The script adds one batch to the metadata "
-                + "log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1 ? "that topic."
-                : "those topics.");
+                + Names.count(repair.batch().elections().size(), "partition") + ". The script writes this change to the metadata "
+                + "log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1
+                ? "the affected topic." : "the affected topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
             "Block Kafka from starting until the repair is in place."
-            + (controllers.size() > 1 ? " Finish this step on all of them before you go on." : ""), List.of(),
+            + (controllers.size() > 1 ? " Run the command on each of them before you go on." : ""), List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)
@@ -103,8 +103,8 @@ public final class RepairActions {
             .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic()).distinct().toList();
         if (!topics.isEmpty()) {
             actions.add(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, allow unclean leader election again for "
-                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. For this command, set KAFKA to the "
-                + "folder where Kafka is installed, and BROKER to a broker's host:port.")
+                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. The command needs two environment "
+                + "variables: KAFKA (where Kafka is installed) and BROKER (a broker's host:port).")
                 .with(new Task(topics.stream().map(this::allowUncleanAgain).toList())));
         }
     }
@@ -121,8 +121,7 @@ public final class RepairActions {
         String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
         switch (hold.obstacle()) {
             case LOGS_UNKNOWN -> {
-                keepStopped(hold, UNTIL_SAFE + "the partition logs of " + who + ", because after a crash Kafka may elect a "
-                    + "replica that has lost messages.");
+                keepStopped(hold, UNTIL_SAFE + "After a crash, Kafka may elect a replica that has lost messages.");
                 askForLogs(hold.nodes());
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
@@ -130,8 +129,8 @@ public final class RepairActions {
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as it has one, a replica "
                 + "that lacks messages can be elected.");
             case NO_MAJORITY -> {
-                keepStopped(hold, UNTIL_SAFE + "an intact metadata log from " + who + ", because the quorum only works with a "
-                    + "majority of the voters.");
+                keepStopped(hold, UNTIL_SAFE + "The quorum needs a majority of the voters, but the audit found no intact "
+                    + "metadata log of " + who + ".");
                 recover("If a majority of the voters have no intact metadata log, recover the quorum. The recovery also repairs "
                     + "the partitions.");
             }
@@ -149,7 +148,8 @@ public final class RepairActions {
         keepStopped(hold, "the repair is done.");
         String stopped = Stream.concat(cluster.down().stream(), hold.nodes().stream()).distinct().sorted().map(String::valueOf)
             .collect(Collectors.joining(","));
-        actions.add(Action.of(Type.CHECK, "Copy all nodes again, and run this command on the new copies to get the repair plan.")
+        actions.add(Action.of(Type.CHECK, "Copy the files of all nodes again, and run this command on the new files to get the "
+            + "repair plan.")
             .tool("plan", "--stopped=" + stopped));
     }
 
@@ -177,17 +177,15 @@ public final class RepairActions {
     private void askForLogs(List<Integer> brokers) {
         Map<Boolean, List<Integer>> listed = brokers.stream().collect(Collectors.partitioningBy(id -> analysis.replicas().node(id)
             .filter(node -> node.node().disks().stream().anyMatch(disk -> disk.contents().listed())).isPresent()));
-        String collect = Action.PROGRAM + " collect LOG_DIRECTORY... server.properties > NODE.tar";
         if (!listed.get(true).isEmpty()) {
             actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the files again with this command, which verifies "
-                + "where each log ends. The shell script records only file sizes, which prove nothing after a crash.")
-                .run(collect));
+                + "where each log ends. The archives that you gave list only file sizes, which are not reliable after a crash.")
+                .run(Action.COLLECT));
         }
         if (!listed.get(false).isEmpty()) {
-            actions.add(Action.of(Type.CHECK, listed.get(false), "Copy the whole log directories, by hand or with the command "
-                + "below, and repeat the audit. If the disks are gone for good, copy the new, empty directories and "
-                + "server.properties instead. The audit then "
-                + "treats the messages that were only on those disks as lost.").run(collect));
+            actions.add(Action.collect(listed.get(false)));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, give the audit the empty replacement "
+                + "directory and that broker's server.properties. Messages that were only on the old disk then count as lost."));
         }
     }
 }

@@ -47,25 +47,40 @@ public final class AnswersText {
                 .orElse(""));
             List<List<String>> rows = new ArrayList<>();
             answers.brief(cluster).forEach(answer -> rows.add(List.of(answer.question(),
-                answer.answer() + " (" + answer.reason() + ")")));
-            cluster.overview().routine().ifPresent(routine -> rows.add(List.of("Routine", routine)));
-            rows.addAll(examined(answers, i));
-            page.table(2, rows);
+                answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
+            cluster.overview().routine().ifPresent(routine -> rows.add(List.of("Routine events", routine)));
+            rows.addAll(Sources.lines(sources(answers, i)));
+            page.table(2, withoutRepeatedNames(rows));
         }
         List<Finding> notes = answers.triage().notes();
-        String noted = notes.isEmpty() ? "" : English.count(notes.stream().mapToLong(Finding::count).sum(), "note") + " ("
-            + English.list(notes.stream().map(Finding::ruleId).distinct().toList()) + "), ";
-        page.blank().line(0, 2, "--details shows " + noted + "the proofs, every rule and the files.");
+        String noted = notes.isEmpty() ? "" : ", including "
+            + English.count(notes.stream().mapToLong(Finding::count).sum(), "note") + " ("
+            + English.list(notes.stream().map(Finding::ruleId).distinct().toList()) + ")";
+        page.blank().line(0, 2, "Add --details to see the evidence and the result of every check" + noted + ".");
         if (hadIncident(answers)) {
             page.command(0, "Each incident step by step: " + MORE.line(paths));
         }
         return page.toString();
     }
 
+    private static List<List<String>> withoutRepeatedNames(List<List<String>> rows) {
+        List<List<String>> shown = new ArrayList<>();
+        String above = "";
+        for (List<String> row : rows) {
+            shown.add(row.get(0).equals(above) ? List.of("", row.get(1)) : row);
+            above = row.get(0);
+        }
+        return shown;
+    }
+
+    private static List<Examined> sources(Answers answers, int cluster) {
+        int sources = Examined.Source.values().length;
+        return answers.triage().examined().stream().skip((long) cluster * sources).limit(sources).toList();
+    }
+
     /** The rows about what was examined of one cluster. */
     static List<List<String>> examined(Answers answers, int cluster) {
-        int sources = Examined.Source.values().length;
-        List<Examined> own = answers.triage().examined().stream().skip((long) cluster * sources).limit(sources).toList();
+        List<Examined> own = sources(answers, cluster);
         return own.isEmpty() ? List.of() : Sources.rows(own);
     }
 

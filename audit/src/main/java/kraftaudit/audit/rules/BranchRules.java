@@ -17,6 +17,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quorum.Split;
@@ -108,8 +109,9 @@ final class BranchRules {
         List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();
         List<CopyHistory> controllers = joint.second().copies().stream()
             .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();
+        String old = Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name());
         return LostBranches.twoHistories("Stop the new controllers now: their history is replacing the old metadata.",
-            controllers, Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name()))
+            controllers, old, Copies.owners(input.analysis(joint.first()), List.of(old)))
             .because(English.sentences(List.of(joint.words())) + ".");
     }
 

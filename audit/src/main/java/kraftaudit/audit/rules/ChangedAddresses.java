@@ -10,6 +10,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.health.Cause;
@@ -27,14 +28,14 @@ final class ChangedAddresses {
     static void check(ClusterInput input, Verdict verdict) {
         for (WrongAddress wrong : WrongAddress.of(input.textLogs())) {
             boolean lasts = wrong.corrected().isEmpty();
-            String found = "node " + wrong.node() + " started at " + LogWords.time(wrong.process().first())
-                + " with changed advertised.listeners, and the other brokers could not connect to it";
+            String found = Nodes.of(input.analysis()).name(List.of(wrong.node())) + " started at "
+                + LogWords.time(wrong.process().first())
+                + " with a new value for advertised.listeners, and the other brokers could not connect to it";
             List<Integer> ids = List.of(wrong.node());
-            String since = wrong.corrected().map(time -> " The setting had been changed again by " + LogWords.time(time) + ".")
-            .orElse("");
-            Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, IncidentWords.sentence(found)
-                + since)
-                .joining(symptoms(input.analysis(), wrong)).as(Assessment.Role.CAUSE).about(ids)
+            List<String> since = wrong.corrected().stream()
+                .map(time -> "The setting was changed again no later than " + LogWords.time(time) + ".").toList();
+            Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, IncidentWords.sentence(found))
+                .because(since).joining(symptoms(input.analysis(), wrong)).as(Assessment.Role.CAUSE).about(ids)
                 .at(wrong.process().first().millis()).blaming(new Blame(CauseKind.SETTING, ids))
                 .shownBy(List.of(wrong.calls().line().toString())).because("See " + wrong.calls().line() + ".")
                 .needs(lasts ? List.of(Action.of(Action.Type.CHECK, ids, ADVICE)) : List.of());

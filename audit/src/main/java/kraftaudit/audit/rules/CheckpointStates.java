@@ -21,7 +21,9 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Copies;
 import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.copy.CheckpointFacts;
@@ -54,7 +56,7 @@ final class CheckpointStates {
             .map(result -> result.withLog().checkpoint())
             .filter(checkpoint -> !wrong.containsKey(checkpoint.copy()) && !disputed.contains(checkpoint.copy()))
             .max(Comparator.comparing(CheckpointFacts::id));
-        wrong.forEach((copy, result) -> report(verdict, result, newest.get(copy) == result, results, right));
+        wrong.forEach((copy, result) -> report(input.analysis(), verdict, result, newest.get(copy) == result, results, right));
         withEachOther(input, verdict, decided);
         verdict.otherwise("no log leads up to a checkpoint, and no two copies have one with the same end offset and epoch");
     }
@@ -84,7 +86,7 @@ final class CheckpointStates {
     }
 
     /** One finding per node. A node keeps writing what it has in memory, and its newest checkpoint shows what that is now. */
-    private static void report(Verdict verdict, CheckpointCheck.Result wrong, boolean isNewest,
+    private static void report(Analysis analysis, Verdict verdict, CheckpointCheck.Result wrong, boolean isNewest,
         List<CheckpointCheck.Result> all, Optional<CheckpointFacts> right) {
         CheckpointFacts checkpoint = wrong.withLog().checkpoint();
         String copy = checkpoint.copy();
@@ -104,25 +106,25 @@ final class CheckpointStates {
                 .map(facts -> facts.id() + ".checkpoint of " + facts.copy()).orElse("those of a node that has the right state")
                 + "; " + (wrong.earlier().isPresent() ? "another copy confirms its earlier state" : "the log is right")
                 + ", and " + copy + " still had this wrong state when it wrote its last checkpoint, so a restart does not help";
-            assessments = List.of(repair(checkpoint, wrong, right));
+            assessments = List.of(repair(analysis, wrong, right));
         }
         verdict.broken(dropped ? Severity.NOTE : Severity.VIOLATION,
             Where.file(copy, checkpoint.file()).atOffset(last).inEpoch(checkpoint.id().epoch()), copy,
             "the state that the log gives at offset " + last, CheckpointWords.of(wrong) + rest, assessments);
     }
 
-    private static Assessment repair(CheckpointFacts checkpoint, CheckpointCheck.Result wrong, Optional<CheckpointFacts> right) {
-        String copy = checkpoint.copy();
-        String source = right.map(facts -> facts.id() + ".checkpoint of " + facts.copy())
-            .orElse("the newest checkpoint of a node that has the right state");
-        return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The checkpoint of " + copy + " holds a wrong state.")
-            .because("It " + CheckpointWords.of(wrong) + ".")
-            .because("A restart does not help, because the node loads that checkpoint.")
-            .needs(Stream.of("Stop Kafka on " + copy + ", and keep a copy of its __cluster_metadata-0.",
-                "Move the *.checkpoint files of " + copy + " out of its log directory, except the one whose name begins with "
+    private static Assessment repair(Analysis analysis, CheckpointCheck.Result wrong, Optional<CheckpointFacts> right) {
+        String node = Copies.owners(analysis, List.of(wrong.withLog().checkpoint().copy()));
+        String source = right.map(facts -> facts.id() + ".checkpoint from " + Copies.owners(analysis, List.of(facts.copy())))
+            .orElse("the newest checkpoint of a node with correct metadata");
+        return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The metadata checkpoint of " + node + " is wrong.")
+            .because("The checkpoint " + CheckpointWords.of(wrong) + ".")
+            .because("A restart does not help, because Kafka loads the same checkpoint again.")
+            .needs(Stream.of("Stop Kafka on " + node + ", and back up its __cluster_metadata-0 folder.",
+                "Move the *.checkpoint files of " + node + " out of its log directory, except the one whose name begins with "
                     + "20 zeros.",
-                "Copy " + source + " into the __cluster_metadata-0 of " + copy + ".",
-                "Start Kafka on " + copy + " again. Repeat these steps on every broker that shows the wrong state.")
+                "Copy " + source + " into the __cluster_metadata-0 folder of " + node + ".",
+                "Start Kafka on " + node + " again. Repeat these steps on every broker that has the same wrong metadata.")
                 .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList());
     }
 

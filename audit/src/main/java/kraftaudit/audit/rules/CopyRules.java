@@ -213,7 +213,9 @@ final class CopyRules {
             "they lost their log and began another history: observer " + observer.id().name() + " holds epoch " + best.epoch()
             + ", end offset " + best.endOffset()
             + ", they have epoch " + Math.max(0, begun.epoch()) + ", end offset " + begun.endOffset(),
-            List.of(LostBranches.twoHistories(pair.advice(nodes::name), gone, observer.id().name())));
+            List.of(LostBranches.twoHistories(pair.advice(nodes::name), gone, observer.id().name(),
+                observer.id().nodeId().stream().mapToObj(id -> nodes.name(List.of(id))).findFirst()
+                    .orElse(observer.id().name()))));
     }
 
     // ---- R08 ----

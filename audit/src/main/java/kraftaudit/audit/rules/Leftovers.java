@@ -38,15 +38,16 @@ final class Leftovers {
         }
         List<Integer> ids = old.stream().map(copy -> copy.id().nodeId().orElseThrow()).toList();
         String names = English.and(old.stream().map(copy -> copy.id().name()).toList());
-        String summary = "The history in " + names + " is left over from an earlier setup with the same cluster id.";
-        Action hold = Action.of(Action.Type.HOLD, ids, "Never start Kafka on " + names + " beside the other nodes, and keep it "
-            + "as long as you may need its topics.");
+        String summary = "The metadata log in " + names + " is left over from an earlier setup with the same cluster id.";
+        Action hold = Action.of(Action.Type.HOLD, ids, "Never start Kafka from the directory " + names
+            + " in this cluster. Keep the directory as long as you may need its topics.");
         Action repeat = Action.of(Action.Type.CHECK, "Repeat the audit without " + names
             + ", to learn about the present cluster.");
         return Optional.of(Assessment.of(Urgency.AT_RISK, Leftovers.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("It ends at " + TimeWords.second(ended) + ", and the history in the other copies begins at "
+            .because("That log ends at " + TimeWords.second(ended) + ", and the log in the other directories begins at "
                 + TimeWords.second(began, ended) + ".")
-            .because("The two share no record. If the cluster was formatted again by mistake, only the old one has its topics.")
+            .because("The two logs have no record in common. If the cluster was formatted again by mistake, only the old log has "
+                + "the original topics.")
             .needs(hold).needs(repeat));
     }
 

@@ -45,7 +45,7 @@ final class LoggedTruncations {
             Set<LogLine> lines = trouble.events().stream().map(LogEvent::line).collect(Collectors.toSet());
             List<String> ranges = LossWords.dropped(trouble.node().truncations().stream()
                 .filter(cut -> lines.contains(cut.line())).toList());
-            return ranges.isEmpty() ? List.of() : List.of("Dropped: " + String.join("; ", ranges) + ".");
+            return ranges.isEmpty() ? List.of() : List.of("The dropped messages are " + String.join("; ", ranges) + ".");
         }
 
         /** That of the losses of its incident. */

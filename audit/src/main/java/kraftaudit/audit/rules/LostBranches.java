@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.LastChange;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Transition;
@@ -54,12 +54,13 @@ final class LostBranches {
     /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
     private static Assessment ledTwice(Analysis analysis, Branch branch) {
         Branch main = analysis.cluster().main().orElseThrow();
-        return Assessment.of(Urgency.ACT_NOW, Incident.Type.SPLIT, "The metadata log has two histories, one in "
-            + main.holders().get(0) + " and one in " + branch.holders().get(0) + ".").as(Assessment.Role.CAUSE_OF_ALL)
+        return Assessment.of(Urgency.ACT_NOW, Incident.Type.SPLIT, "The metadata log has two histories, one on "
+            + Copies.owners(analysis, main.holders().subList(0, 1)) + " and one on "
+            + Copies.owners(analysis, branch.holders().subList(0, 1)) + ".").as(Assessment.Role.CAUSE_OF_ALL)
             .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
             .because("That happens when a controller is restored from an older disk and leads an epoch a second time. Each "
                 + "history can have committed changes that the other lacks, and Kafka cannot tell them apart.")
-            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep every copy."))
+            .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep all the files that you copied."))
             .needs(choose(analysis, branch, "Choose the history to keep."));
     }
 
@@ -117,12 +118,13 @@ final class LostBranches {
             assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. When the two sides "
                 + "meet, one of them discards its records or crashes."));
         }
-        return assessment.needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and keep every copy."))
-            .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since these copies were taken, copy the log "
+        return assessment.needs(Action.of(Action.Type.HOLD,
+                "Do not start any node that is down, and keep all the files that you copied."))
+            .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since you copied these files, copy the log "
                 + "directory again and repeat the audit."))
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
-            .needs(choose(analysis, branch, "Keep either the side of " + split.main().name() + " (first command) or that of "
-                + split.other().name() + " (second command)."));
+            .needs(choose(analysis, branch, "Choose which side to keep. The first command is for " + split.main().name()
+                + ", and the second for " + split.other().name() + "."));
     }
 
     private static String howItWon(MinorityLeader leader) {
@@ -140,9 +142,9 @@ final class LostBranches {
         String writer = change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader";
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, LastChange.lost(history, change))
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
-            .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + ". The record stays in "
-                + English.and(change.holders()) + " until a restart truncates it, so never recover from "
-                + (change.holders().size() == 1 ? "that copy." : "those copies."));
+            .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + " (metadata offset "
+                + change.offset() + "). The files of " + Copies.owners(analysis, change.holders())
+                + " still contain it, so never recover the quorum from them. Kafka drops the change at the next restart.");
         return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, howToRepeat(change)));
     }
 
@@ -156,15 +158,16 @@ final class LostBranches {
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */
-    static Assessment twoHistories(String summary, List<CopyHistory> newControllers, String oldCopy) {
+    static Assessment twoHistories(String summary, List<CopyHistory> newControllers, String oldCopy, String owner) {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("Kafka compares metadata logs only by offset and epoch. Once the new log reaches the offset and epoch of "
-                + "a node's old log, that node follows the new quorum and loses its old metadata.")
+            .because("A new metadata log was begun with the same cluster id, and Kafka cannot tell it from the old one. A node "
+                + "loses its old metadata as soon as the new log reaches the same offset and epoch.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
-            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the copy of " + oldCopy + "."))
-            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old history in " + oldCopy + ".")
+            .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
+                + owner + "."))
+            .needs(Action.of(Action.Type.RECOVER_QUORUM, "Recover the quorum from the old metadata log of " + owner + ".")
                 .tool("recover", "--from=" + Quote.shell(oldCopy) + " --voters " + voters + " --plan"));
     }
 
@@ -178,9 +181,9 @@ final class LostBranches {
                 + " yet: a start can discard metadata that no controller has.").about(List.of(id))
             .because("Its metadata log goes further than that of every controller, to offset " + observer.endOffset()
                 + " in epoch " + observer.lastEpoch() + ". Either a "
-                + "controller was restored from an older disk, or the controllers were copied long before it.")
-            .needs(Action.of(Action.Type.HOLD, List.of(id), "Leave Kafka stopped until you have repeated the audit with new "
-                + "copies of the controllers. If they are still behind, keep them stopped too, and plan a recovery from "
-                + observer.copy() + " with `kraft-audit recover --plan`.")));
+                + "controller was restored from an older disk, or the controllers' files were copied much earlier.")
+            .needs(Action.of(Action.Type.HOLD, List.of(id), "Leave Kafka stopped until you have repeated the audit with fresh "
+                + "files from the controllers. If the controllers are still behind, keep them stopped too, and plan a recovery "
+                + "from " + Nodes.of(analysis).name(List.of(id)) + " with `kraft-audit recover --plan`.")));
     }
 }

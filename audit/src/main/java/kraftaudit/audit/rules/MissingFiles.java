@@ -153,7 +153,7 @@ public final class MissingFiles {
             : "was written after the log was copied, or is lost";
         verdict.broken(certain ? IRREGULAR : NOTE, Where.file(copy.id().name(), beyond.get(0).file()).atOffset(end),
             Unread.LOG_END, "the records from " + end + " on", "the log ends at offset " + end + ", but " + named(beyond)
-            + (beyond.size() == 1 ? " shows" : " show") + " that it continued" + reached(missing) + ": the rest " + rest);
+            + (beyond.size() == 1 ? " shows" : " show") + " that it continued" + reached(missing) + ". The rest " + rest);
     }
 
     /** The last epoch that a node led with this directory, if its log has nothing of it and must have. */

@@ -156,15 +156,16 @@ final class NodeRules {
     private static Assessment newDisk(ClusterInput input, int voter, DirectoryId old) {
         List<Integer> others = QuorumSigns.atEnd(input.analysis()).voters().stream().filter(id -> id != voter).toList();
         String name = Nodes.of(input.analysis()).name(List.of(voter));
-        Action replace = Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from the voters "
-            + "(kafka-metadata-quorum.sh remove-controller --controller-id " + voter + " --controller-directory-id=" + old
-            + "), then run add-controller on " + name + ".");
+        Action replace = Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from the voters with "
+            + "`kafka-metadata-quorum.sh remove-controller --controller-id " + voter + " --controller-directory-id=" + old
+            + "`. Then run the same tool with add-controller on " + name + ".");
         Action findDisk = Action.of(Action.Type.CHECK, List.of(voter), "Look for the old disk, with directory id " + old
             + ". Without it, the other voters cannot form a majority. If it is gone, use `kraft-audit recover`.");
         return Assessment.of(Urgency.AT_RISK, NodeRules.class,
             IncidentWords.sentence(name + " has a new disk, so it can no longer vote"))
-            .about(List.of(voter)).because("Its disk was replaced or formatted again: the quorum knows it by directory id " + old
-                + ", but its meta.properties has a different id. It still counts as a voter, so a majority is harder to reach.")
+            .about(List.of(voter)).because("Its disk was replaced or formatted again. The quorum expects directory id " + old
+                + ", but its meta.properties has a different id. The old disk still counts as a voter, so a majority is harder "
+                + "to reach.")
             .needs(others.size() > (others.size() + 1) / 2 ? replace : findDisk);
     }
 }

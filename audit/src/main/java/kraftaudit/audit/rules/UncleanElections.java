@@ -117,7 +117,8 @@ final class UncleanElections {
             summary += " " + why.get(0);
             why = List.of();
         } else if (urgency == Urgency.ACT_NOW) {
-            summary = "Do not start " + nodes.name(unsaved) + " yet: a start discards the messages that an unclean leader lacks.";
+            summary = "Do not start " + nodes.name(unsaved) + " yet: a start discards the messages that the new leader lacks "
+                + "after an unclean election.";
             why = List.of(IncidentWords.sentence(election(elections)));
         }
         Assessment assessment = Assessment.of(urgency, new Assessment.PartOf(incident, urgency), summary).at(time)

@@ -44,9 +44,9 @@ final class VotersWithoutLog {
                 + "their partition folders.")
             .needs(Action.of(Action.Type.HOLD, "Do not start any node that is down, and do not format any node."))
             .needs(Action.of(Action.Type.CHECK, empty, "Look for the folder __cluster_metadata-0 in log.dirs and in "
-                + "metadata.log.dir. If you find it, add it to the copies and repeat the audit."))
-            .needs(RepairActions.recovery(analysis, quorum.voters(), "If that folder is gone, recover the quorum from the "
-                + "other copies."));
+                + "metadata.log.dir. If you find it, repeat the audit with those files included."))
+            .needs(RepairActions.recovery(analysis, quorum.voters(),
+                "If that folder is gone, recover the quorum from the remaining metadata."));
     }
 
     /** A leader that the other voters elect without it has every committed record. */
@@ -70,8 +70,9 @@ final class VotersWithoutLog {
         return analysis.cluster().main().flatMap(main -> main.state().voters().at(main.held().endOffset()).value()).stream()
             .flatMap(set -> set.voters().stream())
             .filter(voter -> voter.id() == node && !voter.directoryId().isReserved() && !disks.contains(voter.directoryId()))
-            .findFirst().map(voter -> Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name + " from "
-                + "the voters (kafka-metadata-quorum.sh remove-controller --controller-id " + node + " --controller-directory-id="
-                + voter.directoryId() + "), then run add-controller on " + name + "."));
+            .findFirst().map(voter -> Action.of(Action.Type.ADMINISTER, "Remove the old directory id of " + name
+                + " from the voters with `kafka-metadata-quorum.sh remove-controller --controller-id " + node
+                + " --controller-directory-id="
+                + voter.directoryId() + "`. Then run the same tool with add-controller on " + name + "."));
     }
 }

@@ -29,13 +29,13 @@ public record Doubt(Kind kind, String key) {
     /** What was not examined, as a noun phrase. */
     public String words() {
         return switch (kind) {
-            case SCRIPT -> "whether its image accepts " + key + " as it is (the start scripts of some, such as Confluent's, end)";
+            case SCRIPT -> "whether its image accepts " + key + " as it is (Confluent's image, for example, refuses to start)";
             case ZOOKEEPER -> "most settings of nodes that run with ZooKeeper";
             case RELEASE -> "whether its release accepts " + key;
             case PROVIDER -> "the values that a provider or a template fills in";
             case CLASS -> "the class given in " + key;
             case NOT_CHECKED -> "the value of " + key;
-            case LEFT_OUT -> "the settings that the copy does not show";
+            case LEFT_OUT -> "settings that were left out of the collected files";
             case ENCODING -> "whether the file has the same encoding on the node, where Kafka would misread it";
         };
     }

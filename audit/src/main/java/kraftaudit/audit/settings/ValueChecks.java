@@ -67,9 +67,9 @@ final class ValueChecks {
         String what = switch (definition.type()) {
             case SHORT, INT, LONG, DOUBLE -> " is not a number";
             case BOOLEAN -> " is neither true nor false";
-            default -> " has another value, " + fault;
+            default -> " has an unknown value, " + fault;
         };
-        return definition.name() + what + " (quotes and a comment on the same line count as a part of the value)";
+        return definition.name() + what + " (quotes and a comment on the same line count as part of the value)";
     }
 
     private static boolean isKafkasOwn(Definition definition, String value) {

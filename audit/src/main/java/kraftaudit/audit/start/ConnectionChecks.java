@@ -106,7 +106,7 @@ final class ConnectionChecks {
         Optional<String> mechanism = node.text(CONTROLLER_MECHANISM).filter(any -> usesSasl(protocol));
         if (node.given().isController() && quorum.voters().size() > 1 && mechanism.orElse("").startsWith("SCRAM")) {
             addOfQuorum(node, "the controllers cannot elect a leader, because they log in to each other with " + mechanism.get()
-                + ", and can only read those credentials once there is a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
+                + ". They cannot read SCRAM credentials until they have a leader", "Use PLAIN, GSSAPI or TLS certificates on the "
                 + "controller listener of all nodes (" + CONTROLLER_MECHANISM + "), and restart.");
             return;
         }
@@ -291,9 +291,9 @@ final class ConnectionChecks {
         }
         boolean anonymous = isAnonymous(node);
         String who = anonymous ? "the nodes' principal " + ANONYMOUS + " is" : "the nodes' principals are";
-        String fix = anonymous ? "Add " + ANONYMOUS + " to super.users, since that is every node's principal on a PLAINTEXT "
-            + "listener. This lets everyone who can reach such a listener do anything, so switch to TLS or SASL and the nodes' "
-            + "own principals as soon as you can."
+        String fix = anonymous ? "Add " + ANONYMOUS + " to super.users, because every node has that principal on a PLAINTEXT "
+            + "listener. This gives full access to anyone who can reach the listener. As soon as you can, switch to TLS or SASL "
+            + "and list the nodes' own principals instead."
             : "Add the principals of all controllers and brokers to super.users.";
         if (anonymous && joined.stream().anyMatch(names -> names.contains(ANONYMOUS))) {
             fix = separate;
@@ -302,8 +302,8 @@ final class ConnectionChecks {
             found.add(problem(Effect.AT_RISK, node, Clause.it("cannot vote once all controllers have stopped, because " + who
                 + " not in its super.users"), fix));
         } else if (quorum.voters().size() > 1) {
-            addOfQuorum(node, "the controllers cannot elect a leader once they have all stopped, because " + who + " not in "
-                + "super.users. Until a controller has read the ACLs, it accepts only super users", fix);
+            addOfQuorum(node, "the controllers cannot elect a leader after a full shutdown, because " + who
+                + " not in super.users. Until a controller has read the ACLs, it accepts only super users", fix);
         } else if (isDenied(node, anonymous)) {
             add(withoutController(node), node, Clause.ofCluster("no broker can register, because " + who + " not in "
                 + "super.users, and no ACL allows ClusterAction"), fix);

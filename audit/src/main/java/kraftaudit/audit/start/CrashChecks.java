@@ -127,8 +127,8 @@ final class CrashChecks {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet";
             condition = down.size() == 1 ? "If it was running when you copied its files, skip this whole plan."
-                : "If they were all running when you copied their files, skip this whole plan. If only some were down, "
-                    + "repeat the audit and list those in --stopped=IDS.";
+                : "If they were all running when you copied their files, skip this whole plan. If only some were down, repeat "
+                    + "the audit with --stopped=IDS, where IDS lists the stopped nodes.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
@@ -146,8 +146,8 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages survive only on incomplete replicas, so they can "
-            + "only be saved to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Every replica that has the following messages is incomplete, so "
+            + "they can only be saved to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -169,7 +169,7 @@ final class CrashChecks {
             String stopped = sure ? " stopped" : " may have stopped";
             causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at "
                 + TimeWords.second(analysis.last().timestamp()) + " without shutting down, as in a power loss")
-                + " Kafka does not sync topic data to disk, so every replica may have silently lost its newest messages.");
+                + " Kafka does not sync topic data to disk, so any replica may have lost its newest messages.");
         }
         List<Integer> older = down.stream().filter(id -> nodes.liveness(id) == Liveness.OLDER_DISK).toList();
         if (!older.isEmpty()) {
@@ -211,10 +211,10 @@ final class CrashChecks {
         }
         List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
-        Assessment assessment = doNotStart(losses, "the copies do not show whether a start is safe for "
+        Assessment assessment = doNotStart(losses, "the audit cannot rule out that a start loses messages in "
             + Names.count(partitions(losses).size(), "partition") + ".")
-            .because("Kafka may elect a leader that has lost messages, "
-            + "and the copies do not show where the logs end on " + nodes.name(unseen) + ".")
+            .because("Kafka may elect a leader that has lost messages. To check for that, the audit needs to know where the "
+                + "partition logs end on " + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
         return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
             "it can become the leader of " + Names.some(partitions(losses).stream()) + ", and the copies do not show where the "
@@ -238,11 +238,11 @@ final class CrashChecks {
         String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, a start can destroy "
             + "acknowledged messages in " + Names.count(partitions.size(), "partition");
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class,
-            "The copies do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
-            .because("The replicas of a partition end at different offsets. That is normal in copies of running nodes, and "
-                + "nothing in these files shows a crash.")
-            .needs(Action.of(Type.CHECK, "If the nodes are down, check with this command that a start is safe. Skip "
-                + "this step if they are running.").tool("plan", "--stopped"));
+            "The files do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
+            .because("The replicas of a partition end at different offsets. That is normal for files that were copied from "
+                + "running nodes, and nothing in these files shows a crash.")
+            .needs(Action.of(Type.CHECK, "If the nodes are down, run this command to check that a start is safe. Skip this step "
+                + "if they are running.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

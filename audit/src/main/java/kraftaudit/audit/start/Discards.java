@@ -83,8 +83,8 @@ final class Discards {
         String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
         String name = nodes.name(List.of(node.id()));
-        String why = (reason == Reason.OTHER_BRANCH ? "The new leader lacks these messages, so they" : "These messages")
-            + " have to be saved from " + name + ": " + OffsetWords.some(offsets) + ".";
+        String why = (reason == Reason.OTHER_BRANCH ? "The new leader lacks some messages. " : "")
+            + "These messages have to be saved from " + name + ": " + OffsetWords.some(offsets) + ".";
         if (reason == Reason.GAP) {
             why = IncidentWords.sentence(name + " lacks " + OffsetWords.some(offsets))
                 + " Consumers would miss those whenever it leads.";

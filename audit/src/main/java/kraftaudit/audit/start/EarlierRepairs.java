@@ -43,11 +43,11 @@ final class EarlierRepairs {
     }
 
     private static Problem done(Analysis analysis, Event.ProducerIds mark) {
-        String what = "kraft-audit's repair after the crash at " + TimeWords.second(mark.at().timestamp())
-            + " is in the metadata log, in epoch " + mark.at().epoch();
+        String what = "kraft-audit repaired the metadata log after the crash at "
+            + TimeWords.second(mark.at().timestamp()) + " (see epoch " + mark.at().epoch() + ")";
         Assessment assessment = Assessment.of(Urgency.OVER, mark, what + ".").at(mark.at().timestamp())
-            .because("It let only complete replicas lead. Kafka may call the first elections after it unclean, but they lose "
-                + "nothing.");
+            .because("The repair let only complete replicas lead. Kafka may call the first elections after it unclean, but they "
+                + "lose nothing.");
         if (mark.at().offset() == analysis.last().offset()) {
             Nodes nodes = Nodes.of(analysis);
             assessment = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The repair is in the metadata log, and no quorum has "

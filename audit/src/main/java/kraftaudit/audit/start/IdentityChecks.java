@@ -110,7 +110,8 @@ final class IdentityChecks {
             if (disk.servedBroker() && !Migration.hasZooKeeper(node.node())
                 && disk.files().stream().noneMatch(other -> other.ownName().equals(FILE))) {
                 refuses(disk.label() + " has no meta.properties",
-                    rewrite(disk, false, "Check that the file is missing on the node itself, and not just in the copy"));
+                    rewrite(disk, false, "Check that the file is missing on the node itself, and not just from the files that "
+                        + "you copied"));
             }
         } else if (disk.meta().isEmpty()) {
             if (!file.get().notRead()) {
@@ -153,8 +154,8 @@ final class IdentityChecks {
     private Action format(String first) {
         boolean joins = !QuorumChecks.voters(analysis).isEmpty() && node.node().settings().map(ServerSettings::isController)
             .orElse(QuorumSigns.atEnd(analysis).voters().contains(node.id()));
-        return Action.of(Type.REPAIR_FILES, first + "If a log directory's disk is not mounted, mount it. If it is a "
-            + "new disk, format it. This command leaves the other directories as they are."
+        return Action.of(Type.REPAIR_FILES, first + "If a log directory's disk is not mounted, mount it. If it is a new disk, "
+            + "format it with this command, which leaves the other directories as they are."
             + (joins ? " Do not add --standalone, which would begin a second quorum." : ""))
             .run("kafka-storage.sh format --config server.properties --ignore-formatted --cluster-id="
                 + Quote.shell(clusterId().orElse("ID")) + (joins ? " --no-initial-controllers" : ""));
@@ -226,8 +227,8 @@ final class IdentityChecks {
         if (settings.nodeId().isPresent() && settings.nodeId().getAsInt() != node.id()) {
             refuses("its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has " + node.id(),
                 Action.of(Type.CHANGE_SETTING, "Set node.id=" + node.id()
-                    + " in its settings, or give that node its own disks. Do not change "
-                    + "meta.properties: the broker would set its folders aside."));
+                    + " in its settings, or give that node its own disks. Do not change meta.properties, because the broker "
+                    + "would then abandon its partition folders."));
         }
         List<String> configured = node.node().configured();
         node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)
@@ -245,10 +246,11 @@ final class IdentityChecks {
         for (Disk disk : disks) {
             List<String> unseen = partitions(disk).filter(name -> !seen.contains(name)).toList();
             if (!unseen.isEmpty()) {
-                found.add(Problem.of("N01", Effect.ENDANGERS, node, "its log.dirs does not name " + disk.label()
-                    + ", so it would not find " + Problem.some(unseen.stream()), Action.of(Type.CHANGE_SETTING,
-                    "Add the directory that was copied as " + disk.label() + " to log.dirs, unless it was taken out on "
-                        + "purpose and other brokers have its partitions.")));
+                found.add(Problem.of("N01", Effect.ENDANGERS, node, "the directory " + disk.label()
+                    + " is missing from log.dirs, so Kafka would not find " + Problem.some(unseen.stream()),
+                    Action.of(Type.CHANGE_SETTING,
+                    "Put the original path of " + disk.label() + " back into log.dirs. Skip this step if the directory was "
+                        + "removed on purpose and other brokers have its partitions.")));
             }
         }
     }

@@ -97,8 +97,7 @@ final class MessageChecks {
             && rows.outlook(one).best(Replica::isServed).filter(best -> best.holdsMoreThan(one)).isEmpty()
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
-            "it would lead " + BrokerRows.names(alone) + " without the existing messages, which are in none of the copied "
-                + "folders",
+            "it would lead " + BrokerRows.names(alone) + " with an empty log, and the audit found the messages nowhere else",
             Action.of(Type.CHECK, "Look for the missing partition folders on the node, on its other disks and on the other "
                 + "replicas, and repeat the audit with what you find. Go on only if they are gone for good, because new messages "
                 + "will reuse the lost offsets."));
@@ -140,12 +139,14 @@ final class MessageChecks {
     }
 
     private void startsEmpty(Why why, List<Replica> spare) {
-        String loss = BrokerRows.names(spare) + " would start empty and lose " + count(spare);
+        String loss = (spare.size() == 1 ? "partition " : "partitions ") + BrokerRows.names(spare)
+            + " would start empty and lose " + count(spare);
         String places = Problem.some(spare.stream().map(Replica::place));
         String cause = switch (why) {
             case NO_TOPIC_ID -> "Kafka would set aside " + places + ", where partition.metadata is missing";
             case MARKED_DELETED -> "Kafka would delete " + places;
-            default -> "Kafka would ignore " + places + " because of " + (spare.size() == 1 ? "its name" : "their names");
+            default -> "Kafka ignores " + (spare.size() == 1 ? "this folder because of its name: "
+                : "these folders because of their names: ") + places;
         };
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
@@ -229,9 +230,9 @@ final class MessageChecks {
         add("N05", Effect.AT_RISK, left, "the messages in " + Problem.some(left.stream().map(Replica::place))
             + " are not served, because that directory is not in log.dirs and Kafka has created " + BrokerRows.names(left)
             + " again elsewhere",
-            Action.of(Type.FOLLOW_UP, "Keep that directory. To serve its messages again, stop the broker, move the newer folder "
-                + "out of its log directory, add the old directory to log.dirs, and repeat the audit before the start. With both "
-                + "folders in log.dirs, Kafka does not start."));
+            Action.of(Type.FOLLOW_UP, "Keep that directory. To serve its messages again, stop the broker and move the newer "
+                + "folder out of its log directory. Then add the old directory to log.dirs, and repeat the audit before the "
+                + "start. With both folders in log.dirs, Kafka does not start."));
     }
 
     /** Each log directory has its own checkpoints, which do not follow a folder that is moved by hand. */
@@ -252,8 +253,8 @@ final class MessageChecks {
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
         add("N05", Effect.BROKEN, ahead, BrokerRows.names(ahead) + " cannot come back into sync, because the disk has a later "
             + "leader epoch than the metadata",
-            Action.of(Type.FOLLOW_UP, "Recover the quorum from new copies, taken while all nodes are stopped. That raises the "
-                + "leader epochs, which are behind because the metadata is older than the partitions.")
+            Action.of(Type.FOLLOW_UP, "Recover the quorum, using files that were copied while all nodes were stopped. The "
+                + "metadata is older than the partitions, and the recovery raises its leader epochs to match.")
                 .tool("recover", "--voters " + voters + " --plan"));
     }
 

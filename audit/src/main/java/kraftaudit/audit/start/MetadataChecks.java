@@ -76,7 +76,7 @@ final class MetadataChecks {
         Set<String> today = analysis.replicas().outlooks().stream().filter(outlook -> outlook.partition().isPresent())
             .map(Outlook::name).collect(Collectors.toSet());
         boolean namesakes = coming && !most && unknown.stream().allMatch(one -> today.contains(one.partition()));
-        Action[] fix = namesakes ? new Action[] {save(node, unknown, "whose topic ids the metadata does not have")} : KEEP;
+        Action[] fix = namesakes ? new Action[] {save(node, unknown, "that have an unknown topic id")} : KEEP;
         Problem problem = Problem.of("N07", effect, node, folders.plus(", because " + cause), fix).affecting(unknown);
         String name = Nodes.of(analysis).name(List.of(node.id()));
         String summary = coming ? "Do not start " + name + ": " + folders.withPronoun() + "."

@@ -67,8 +67,8 @@ final class MissingMessages {
             return List.of();
         }
         MissingMessages missing = analysis.derived(MissingMessages.class, MissingMessages::examined);
-        return Stream.of(missing.problem(missing.committed, Urgency.LOST, "committed messages%s are missing from all copied "
-            + "disks"),
+        return Stream.of(missing.problem(missing.committed, Urgency.LOST,
+            "committed messages%s are missing from every audited disk"),
             missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
                 "committed messages%s are missing, unless the broker was copied while it ran"),
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,
@@ -169,7 +169,7 @@ final class MissingMessages {
                 .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
                     + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
                     "partition"))
-                    + ". If so, add it to the copies and repeat the audit."));
+                    + ". If so, repeat the audit with those files included."));
         }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");

@@ -22,13 +22,14 @@ import kraftaudit.audit.words.Names;
  *
  * @param rule id of the rule that reports it
  * @param node -1 if it is about the cluster
- * @param clause what is wrong
+ * @param what what is wrong, as a clause that does not name the node
  * @param fix  its actions, with blocks to paste
  * @param assessment what it adds to the diagnoses and the plan; empty for a note
+ * @param clause the words of {@code what}, for a sentence that names the node
  */
 @SuppressWarnings("exports")
-public record Problem(String rule, Effect effect, int node, Where where, Clause clause, List<Step> fix,
-                      Optional<Assessment> assessment) {
+public record Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix,
+                      Optional<Assessment> assessment, Clause clause) {
     public Problem {
         fix = List.copyOf(fix);
     }
@@ -36,17 +37,12 @@ public record Problem(String rule, Effect effect, int node, Where where, Clause 
     /** A problem whose words have no pronoun for the node. */
     public Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix,
         Optional<Assessment> assessment) {
-        this(rule, effect, node, where, Clause.onNode(what), fix, assessment);
+        this(rule, effect, node, where, what, fix, assessment, Clause.onNode(what));
     }
 
     /** A problem that adds nothing to the plan. */
     public Problem(String rule, Effect effect, int node, Where where, String what, List<Step> fix) {
         this(rule, effect, node, where, what, fix, Optional.empty());
-    }
-
-    /** What is wrong, as a clause that does not name the node. */
-    public String what() {
-        return clause.withPronoun();
     }
 
     /** The worst comes first. */
@@ -126,16 +122,17 @@ public record Problem(String rule, Effect effect, int node, Where where, Clause 
     /** Problems of one rule with one urgency are one diagnosis, whichever nodes have them. */
     private static Problem of(String rule, Effect effect, int node, Where where, Clause what, List<Action> actions) {
         List<Action> before = effect.forbidsStart() ? List.of(Action.keepDown(List.of(node))) : List.of();
-        return new Problem(rule, effect, node, where, what, Step.of(actions), effect.urgency()
-            .map(urgency -> Assessment.of(urgency, rule + " " + urgency, "").about(List.of(node)).needs(before).needs(actions)));
+        return new Problem(rule, effect, node, where, what.withPronoun(), Step.of(actions), effect.urgency()
+            .map(urgency -> Assessment.of(urgency, rule + " " + urgency, "").about(List.of(node)).needs(before).needs(actions)),
+            what);
     }
 
     Problem at(Where other) {
-        return new Problem(rule, effect, node, other, clause, fix, assessment);
+        return new Problem(rule, effect, node, other, what, fix, assessment, clause);
     }
 
     Problem assessed(UnaryOperator<Assessment> more) {
-        return new Problem(rule, effect, node, where, clause, fix, assessment.map(more));
+        return new Problem(rule, effect, node, where, what, fix, assessment.map(more), clause);
     }
 
     /** A refusal by a node that is running, and that can stay so until it is fixed. */
@@ -149,8 +146,8 @@ public record Problem(String rule, Effect effect, int node, Where where, Clause 
 
     /** A note that is still worth a diagnosis, with the action of its fix. */
     Problem pressing(Action action) {
-        return new Problem(rule, effect, node, where, clause, fix, of(rule, Effect.AT_RISK, node, where, clause, List.of(action))
-            .assessment());
+        return new Problem(rule, effect, node, where, what, fix, of(rule, Effect.AT_RISK, node, where, clause, List.of(action))
+            .assessment(), clause);
     }
 
     Problem affecting(List<Replica> replicas) {

@@ -75,7 +75,7 @@ final class SettingsChecks {
     private static String what(Analysis analysis, int node, Refusal refusal) {
         boolean isContainer = analysis.settings().get(node).launch().filter(Launch::isContainer).isPresent();
         return refusal.what() + (refusal.kind() == Refusal.Kind.MISSING && !isContainer
-            ? ", unless it gets that with --override or from the environment" : "");
+            ? ", unless --override or an environment variable supplies it" : "");
     }
 
     private static boolean isAboutVoters(Refusal refusal) {

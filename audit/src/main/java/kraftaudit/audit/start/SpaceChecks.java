@@ -87,7 +87,7 @@ final class SpaceChecks {
         if (isRunning() || !DirectoryFailure.endedWith(analysis, node, "DISK_FULL")) {
             return Optional.empty();
         }
-        return Optional.of(full(Effect.REFUSES, "its disk was full, and the copies do not show that there is room now",
+        return Optional.of(full(Effect.REFUSES, "its disk was full, and nothing shows that space has been freed",
             node.node().disks()));
     }
 

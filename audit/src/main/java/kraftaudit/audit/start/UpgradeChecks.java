@@ -183,9 +183,9 @@ public final class UpgradeChecks {
         }
         Type type = migration.phase() == Migration.Phase.NOT_ENABLED ? Type.HOLD : Type.FOLLOW_UP;
         Action next = Action.of(type, switch (migration.phase()) {
-            case NOT_ENABLED -> "Do not start any broker in KRaft mode, because it would set its folders aside. To begin the "
-                + "migration again, stop the controllers and move their log directories away. Then format them, and start them "
-                + "with zookeeper.metadata.migration.enable=true and zookeeper.connect.";
+            case NOT_ENABLED -> "Do not start any broker in KRaft mode, because it would abandon its partition folders. To begin "
+                + "the migration again, stop the controllers and move their log directories away. Then format them, and start "
+                + "them with zookeeper.metadata.migration.enable=true and zookeeper.connect.";
             case WAITING -> "Set zookeeper.metadata.migration.enable=true and the controller settings on each broker that has "
                 + "not registered yet, and restart it. The controller also waits for brokers that are gone but still have "
                 + "replicas.";

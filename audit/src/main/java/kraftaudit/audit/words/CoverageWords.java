@@ -43,14 +43,14 @@ public final class CoverageWords {
             + (first.to() - 1))
             + (holes.size() == 1 ? "" : " and " + English.count(holes.size() - 1, "more range"));
         return switch (first.reason()) {
-            case NO_LOG -> "what happened to the cluster (no copy holds a log)";
+            case NO_LOG -> "what happened to the cluster (there is no metadata log)";
             case UNREADABLE -> "what happened to the cluster (a file could not be read again)";
             case IN_ZOOKEEPER -> "topics, settings and ACLs (ZooKeeper still holds them)";
             case OUTSIDE_LOG -> "the part of the period that the log does not reach";
             case GAP -> offsets + " (in no copy)";
             case NO_CHECKPOINT -> "what did not change in " + offsets + " (no checkpoint shows it)";
             case NOT_UNDERSTOOD -> Names.count(count, "record") + " that this release cannot read";
-            case OTHER_QUORUM -> "brokers and partitions on the other branch";
+            case OTHER_QUORUM -> "brokers and partitions in the second, conflicting metadata log";
             case DELETED_TOPICS -> Names.count(count, "topic") + " deleted before the oldest checkpoint";
             case EARLY_HEALTH -> "the initial state of " + Names.count(count, "partition");
         };

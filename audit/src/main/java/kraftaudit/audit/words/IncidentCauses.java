@@ -118,7 +118,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             return what;
         }
         boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
-        return what + (brokeOff ? " without first resigning as leader, which suggests a kill"
+        return what + (brokeOff ? " without first resigning as leader, so it may have been killed"
             : ", and the log does not show whether that was planned");
     }
 
@@ -190,13 +190,14 @@ record IncidentCauses(Incident incident, Naming naming) {
         List<Integer> early = incident.nodes(Episode.Type.VOTER_ENDS_EARLY);
         List<String> clauses = new ArrayList<>();
         if (!down.isEmpty()) {
-            clauses.add(naming.of("controller", down) + " stopped following the metadata log, which goes on for "
-                + behind(Episode.Type.VOTER_DOWN) + " in the other copies");
+            clauses.add(naming.of("controller", down) + " stopped following the metadata log, which continues for "
+                + behind(Episode.Type.VOTER_DOWN) + " on the other nodes");
         }
         if (!early.isEmpty()) {
-            clauses.add(naming.of("controller", early) + Names.verb(early.size(), "was down or was copied earlier: its log ends ",
-                "were down or were copied earlier: their logs end ") + behind(Episode.Type.VOTER_ENDS_EARLY)
-                + " before the others");
+            clauses.add(naming.of("controller", early) + Names.verb(early.size(),
+                "was down, or its files were copied early: its metadata log ends ",
+                "were down, or their files were copied early: their metadata logs end ")
+                + behind(Episode.Type.VOTER_ENDS_EARLY) + " before the others");
         }
         return clauses;
     }

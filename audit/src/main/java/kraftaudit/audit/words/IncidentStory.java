@@ -13,7 +13,7 @@ import kraftaudit.replay.state.Origin;
 
 /** An incident as a headline, followed by the sentences that say when and why. */
 final class IncidentStory {
-    static final String UNPROVEN = "The last records of the log may not have been committed.";
+    static final String UNPROVEN = "This is based on the last metadata records, which may not have been committed.";
     /** Nodes that fail together are missed within this time. */
     private static final long TOGETHER_MS = 3_000;
     private static final String STILL_DOWN = " still down at the end of the log";
@@ -115,7 +115,7 @@ final class IncidentStory {
         }
         sayWhoIsDown();
         if (isState()) {
-            say(IncidentCauses.joined(clauses) + (isLogEnd() ? ", " : ", starting ") + at);
+            say(IncidentCauses.joined(clauses) + (isLogEnd() ? " (" + at + ")" : ", starting " + at));
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {

@@ -48,7 +48,7 @@ public final class LossWords {
         }
         List<String> holders = losses.stream().flatMap(loss -> loss.holder().stream())
             .map(holder -> holder.disk().orElseThrow().label()).distinct().sorted().toList();
-        String held = holders.isEmpty() ? "" : " (still in " + English.and(holders) + ")";
+        String held = holders.isEmpty() ? "" : ", which can still be found in " + English.and(holders);
         if (least > 0 || most.isPresent()) {
             return "the new leader" + (losses.size() == 1 ? " lacks " : "s lack ") + count(least, most) + held;
         }

@@ -78,7 +78,7 @@ public final class RoutineWords {
     }
 
     private static String noun(Incident.Type type) {
-        return type == Incident.Type.CATCH_UP ? "catch-up" : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return type == Incident.Type.CATCH_UP ? "replica catch-up" : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     private static String effects(List<Incident> all, Function<List<Integer>, String> names) {
@@ -90,7 +90,7 @@ public final class RoutineWords {
             Reach reach = Reach.of(offline, last.until());
             boolean single = last.type() != Incident.Type.FULL_SHUTDOWN && offline.stream().allMatch(one ->
                 one.state().replicaCount() == 1);
-            parts.add((single ? Names.count(reach.topics().size(), "unreplicated topic") : Names.topics(reach))
+            parts.add((single ? Names.count(reach.topics().size(), "unreplicated topic") : topics(reach))
                 + " offline for up to " + TimeWords.lasted(reach.longest()));
         }
         if (!below.isEmpty() && last.type() != Incident.Type.FULL_SHUTDOWN) {
@@ -101,9 +101,15 @@ public final class RoutineWords {
         List<Integer> down = last.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted()
             .toList();
         if (last.lasts()) {
-            parts.add((down.isEmpty() ? "under way" : names.apply(down) + " still down") + " at the end");
+            parts.add((down.isEmpty() ? "still under way" : names.apply(down) + " still down") + " at the end of the log");
         }
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
+    }
+
+    /** A bare name such as {@code keep} would read as a word of the sentence. */
+    private static String topics(Reach reach) {
+        String noun = reach.topics().size() == 2 ? "topics " : "topic ";
+        return (reach.topics().get(0).topic().isNamed() ? noun : "") + Names.topics(reach);
     }
 
     private static List<Episode> over(List<Incident> all, Episode.Type type) {

@@ -33,7 +33,7 @@ class AnswersTest {
     void aLostVoterChange() throws Exception {
         Answers answers = answers("lost-voter-change");
         ClusterAnswers cluster = answers.clusters().get(0);
-        assertEquals("Adding controller 4 (offset 54) was lost: controller 3 took over without that record.",
+        assertEquals("The addition of controller 4 was lost, because controller 3 became leader without that change.",
             answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));
@@ -70,8 +70,8 @@ class AnswersTest {
         Answers answers = answers("night-of-trouble");
         assertEquals("Brokers 11, 12 and 13 are down, and 21 partitions are offline.", answers.headline());
         assertEquals("Brokers 11 and 12 were shut down, and broker 13 stopped sending heartbeats. The outage began at "
-            + "2026-12-17 09:12:18Z, and was still going on at the end of the log. The last records of the log may not have "
-            + "been committed.",
+            + "2026-12-17 09:12:18Z, and was still going on at the end of the log. This is based on the last metadata records, "
+            + "which may not have been committed.",
             answers.triage().diagnoses().get(0).why().get(0));
         assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());
@@ -97,7 +97,8 @@ class AnswersTest {
         Answers answers = answers("dynamic-4.1");
         assertTrue(answers.headline().contains("The last change of the voters may not have been committed"), answers.headline());
         String why = answers.triage().diagnoses().get(0).why().get(0);
-        assertTrue(why.matches("The change updates .* of controller 1\\. Controller 2 wrote it at .* \\(offset 38\\)\\."), why);
+        assertTrue(why.matches("The change updates .* of controller 1\\. Controller 2 wrote it at .* \\(metadata offset "
+            + "38\\)\\."), why);
         assertEquals(Optional.of(Status.UNPROVEN), answers.clusters().get(0).lastChange().change().map(Transition::status));
         assertEquals(List.of("records 28 to 54"), answers.clusters().get(0).undecided().things());
     }

@@ -39,7 +39,7 @@ class CrashTest {
         assertTrue(said.contains("Kafka may elect a leader that lacks")
             && said.contains("ends at offset 20 on broker 11, but was committed up to offset 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
-            + "or with the command below, and repeat the audit");
+            + "or with this command, and add them to a new audit");
         assertFalse(said.contains("Start broker"), said);
     }
 
@@ -194,6 +194,6 @@ class CrashTest {
     @Test
     void aDirectoryThatLogDirsLeavesOutIsPutBackBeforeTheStart() {
         String said = Ran.run("audit", Captures.folder("dir-not-in-log-dirs").toString()).flat();
-        assertInOrder(said, "its log.dirs does not name node1/b, so it would not find two-0", "to log.dirs", "Start node 1");
+        assertInOrder(said, "node1/b is missing from log.dirs, so Kafka would not find two-0", "to log.dirs", "Start node 1");
     }
 }

@@ -67,9 +67,10 @@ class CutCopiesTest {
         delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot");
         deleteAll("node1", "*index");
         String audit = Ran.run("audit", folder.toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN The copy of controller 1 may lack part of its metadata log. [F14] "
-            + "Why The log ends at offset 37, but "), audit);
-        assertTrue(audit.contains("Undecided records 12 to 36, later records"), audit);
+        assertTrue(audit.startsWith("UNCERTAIN The files of controller 1 may lack part of its metadata log. [F14] Why The log "
+            + "ends at offset 37, but "), audit);
+        assertTrue(audit.contains("committed the last 25 metadata records. The files may lack the end of the metadata log"),
+            audit);
         assertMayLose("1");
         // Now only quorum-state shows it, by a leader who is not among the voters of this log.
         delete("node1", "leader-epoch-checkpoint");
@@ -111,7 +112,7 @@ class CutCopiesTest {
         Ran audit = Ran.run("audit", "--stopped", folder.toString());
         assertTrue(audit.flat().contains("committed records are missing from node1 and node3, whose disks were lost or restored"),
             audit.out());
-        assertTrue(audit.flat().contains("Undecided records 13 to 130"), audit.out());
+        assertTrue(audit.flat().contains("whether the quorum committed the last 118 metadata records"), audit.out());
         assertEquals(1, audit.code());
     }
 
@@ -165,6 +166,6 @@ class CutCopiesTest {
     @Test
     void oneOfThreeVotersIsNoCleanBill() {
         String audit = Ran.run("audit", Samples.folder("unclean-stop").resolve("node1").toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN The copies do not cover a majority of the voters"), audit);
+        assertTrue(audit.startsWith("UNCERTAIN The audit needs a majority of the voters"), audit);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Settings that KafkaConfig accepts, and that do not fit the names, ports and volumes around the node. */
 class DeploymentMistakesTest {
     private static final String STARTS = "Nothing in these settings keeps Kafka from starting";
-    private static final String UNKNOWN = "As far as they could be checked";
+    private static final String UNKNOWN = "Nothing was found that keeps Kafka from starting, but";
     private static final String SERVICE = """
           k#:
             image: apache/kafka:4.0.0

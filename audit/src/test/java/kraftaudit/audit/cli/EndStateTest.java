@@ -160,6 +160,6 @@ class EndStateTest {
     void withoutTextLogsTheScreenSaysThatStoredSettingsAreNotChecked() throws Exception {
         String nodes = input("dynamic-setting-refused");
         assertHas(Ran.run("audit", nodes + "/node1/data", nodes + "/node2/data").flat(),
-            "the stored broker settings are in force");
+            "the dynamic broker settings were applied");
     }
 }

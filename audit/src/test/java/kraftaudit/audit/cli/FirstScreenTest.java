@@ -25,7 +25,7 @@ class FirstScreenTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
-        controllers-lost | audit | No controller was copied > kraft-audit recover > Also | No problem
+        controllers-lost | audit | The audit has no controller's files > kraft-audit recover > Also | No problem
         scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
         reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If you find no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY
@@ -34,7 +34,7 @@ class FirstScreenTest {
         stalled-vm | audit | for at least > the process kept running > stopped a few seconds earlier | went down
         pauses | audit | for at least > the processes kept running | went down
         power-loss-after | audit | 19 partitions were offline for up to 53 s | for up to 4 s
-        power-loss-after | incidents | 19 partitions | has truncated its log
+        power-loss-after | incidents | 19 partitions | truncates its log
         short-tail-after | incidents | broker 3 stopped sending heartbeats | rolling restart
         short-tail-before | audit | ACT NOW > The quorum may have no leader > Also | It is over
         stale-survivor-gone-back | audit | DOWN > orders-1 > later leader epoch > kraft-audit recover | No problem

@@ -76,8 +76,9 @@ final class HarmlessOutputTest {
         says(run("recover --voters 1 --plan", sample), "from the log of node11", "STOP THE CONTROLLERS NOW");
         says(run("recover --voters 1 --plan --from node11", sample), "from the log of node11", "-stray");
         for (String command : List.of("compare", "audit")) {
-            says(run(command, sample), "Stop controller 1 now: it was formatted again");
-            assertFalse(run(command, sample).flat().matches(".*Recover from:? node1 .*"));
+            says(run(command, sample), "Stop controller 1 now, before its newly formatted metadata log");
+            assertFalse(run(command, sample).flat().matches(".*(Recover from: node1 |choice is the metadata log of \\w+ "
+                + "1\\.).*"));
         }
     }
 

@@ -56,14 +56,14 @@ class IncompleteCopiesTest {
         assertTrue(said.contains("On nodes 1 and 3: Make Kafka elect only complete replicas") && said.contains("Only then start "
             + "node 2"),
             said);
-        assertFalse(said.contains("Collect the files") || said.contains("or run the command below"), said);
+        assertFalse(said.contains("Collect the files") || said.contains("by hand or with this command"), said);
     }
 
     @Test
     void oneControllerOfThreeIsToldAboutTheRecovery() throws IOException {
         unpack("lost-quorum", "node2/", "node3/");
         String said = audit();
-        assertTrue(said.contains("Do not format a controller again") && said.contains("--voters 1,2,3 --plan"), said);
+        assertTrue(said.contains("Do not reformat a controller") && said.contains("--voters 1,2,3 --plan"), said);
     }
 
     /** With the controller, the same broker gets "Do not start": it missed an unclean election. */

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeptSettingsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 1);
     private static final String STARTS = "Nothing in these settings keeps Kafka from starting";
-    private static final String UNKNOWN = "As far as they could be checked, these settings do not keep Kafka from starting";
+    private static final String UNKNOWN = "Nothing was found that keeps Kafka from starting, but some settings could not be "
+        + "checked";
     private static final String REFUSED = "Kafka will not start";
     private static final String IMPAIRED = "the cluster will not work";
     /** Each with the answer that it must get. KafkaConfig refuses those that are REFUSED; a key alone is removed. */
@@ -82,7 +83,7 @@ class KeptSettingsTest {
         Path written = Files.createTempDirectory(folder, "form");
         form.write(written, nodes);
         String said = Ran.run("audit", written.toString(), "--upgrade-to", "4.0").out().replaceAll("\n +(?=\\S)", " ");
-        return said.lines().filter(line -> !line.matches("No value in .* refuses\\.|"))
+        return said.lines().filter(line -> !line.matches("No invalid value was found in .* for Kafka [0-9.]+|"))
             .map(line -> line.replaceFirst("start with [^:]*:", "start:")).toList();
     }
 

@@ -254,8 +254,8 @@ class OneValueTest {
         List<String> truncations = all(logs, "nodes", "events").stream()
             .filter(event -> event.get("kind").asText().equals("TRUNCATED_BELOW_HIGH_WATERMARK"))
             .map(event -> event.get("summary").asText()).toList();
-        Pattern.compile("(?:Dropped: |were lost: |committed messages: )(\\S+) offsets (\\d+) to (\\d+)").matcher(answers)
-            .results()
+        Pattern.compile("(?:The dropped messages are |were lost: |committed messages: )(\\S+) offsets (\\d+) to (\\d+)")
+            .matcher(answers).results()
             .forEach(range -> assertTrue(truncations.stream().map(summary -> List.of(summary.split("[ ,]+")))
                 .anyMatch(words -> words.containsAll(List.of(range.group(1), range.group(2),
                     Long.toString(Long.parseLong(range.group(3)) + 1)))), () -> range.group() + " in " + truncations));

@@ -124,7 +124,7 @@ class PackedFormsTest {
         files.put(SEGMENT.replace(".log", " - Copy.log"), files.get(SEGMENT));
         IntStream.range(0, 60).forEach(number -> files.put("server.log." + number, new byte[0]));
         assertClean();
-        assertFalse(Ran.run("audit", written().toString()).flat().contains("NOT YET"));
+        assertFalse(Ran.run("audit", "--details", written().toString()).flat().contains("NOT YET"));
     }
 
     @Test

@@ -100,7 +100,7 @@ class PartitionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13: it would discard
-        unclean-2-elected | incidents | between 207 and 263 committed messages (still in node13/data)
+        unclean-2-elected | incidents | between 207 and 263 committed messages, which can still be found in node13/data
         unclean-3-truncated | incidents | the files no longer tell
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
         unclean-1-offline | partitions | Do not start brokers 11, 12 and 13 yet
@@ -151,7 +151,7 @@ class PartitionsTest {
     void anOlderCopyStillHasTheMessagesAndPredictsNothing() throws IOException {
         Path[] both = {Captures.folder("unclean-3-truncated"), Captures.folder("unclean-2-elected")};
         assertEquals(List.of(), ask(both).path("problems").findValuesAsText("message"));
-        says("(still in unclean-2-elected/node13/data)", "incidents", both);
+        says("which can still be found in unclean-2-elected/node13/data", "incidents", both);
     }
 
     @Test

@@ -325,8 +325,8 @@ class SecondDefectTest {
         Path disk = Files.createDirectories(archives.resolve("new/data"));
         Path settings = Files.writeString(archives.resolve("server.properties"), "node.id=13\nprocess.roles=broker\nlog.dirs="
             + disk);
-        has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, by hand or with the command below, and "
-            + "repeat the audit");
+        has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, by hand or with this command, and add them "
+            + "to a new audit");
         collect(folder.resolve("node13.tar"), disk, settings);
         has(plan(folder, "--stopped"), "Make Kafka elect only complete replicas", "Start controller 1 and brokers 11, 12 and 13");
     }
@@ -338,7 +338,7 @@ class SecondDefectTest {
         for (String node : List.of("node1", "node11", "node12", "node13")) {
             assertEquals(0, collect(archives.resolve(node + ".tar"), folder.resolve(node)));
         }
-        has(plan(archives), "On broker 13: Save the messages", "LOST", "committed offsets (still in node13");
+        has(plan(archives), "On broker 13: Save the messages", "LOST", "committed offsets, which can still be found in node13");
     }
 
     @Test
@@ -347,7 +347,7 @@ class SecondDefectTest {
         Files.writeString(folder.resolve("node1/data/orders-3/partition.metadata"), "version: 0\ntopic_id: " + "A".repeat(20)
             + "ZQ");
         String said = plan(folder, "--stopped");
-        has(said, "On node 1: Save the folders whose topic ids", "Start nodes 1, 2 and 3");
+        has(said, "On node 1: Save the folders that have an unknown topic id", "Start nodes 1, 2 and 3");
     }
 
     /** Kafka 3.9 logged that events-2 was truncated from 466 to 426. */

@@ -122,7 +122,8 @@ class SettingsFormsTest {
     void settingsAloneAreCheckedForTheReleaseOfAnUpgrade() throws IOException {
         String file = write("alone/server.properties", EXAMPLE + "log.segment.bytes=1000").toString();
         assertTrue(Ran.run("audit", file, "--upgrade-to", "4.4").flat().contains("Kafka 4.4 does not start with"));
-        assertTrue(Ran.run("audit", file, "--upgrade-to", "3.9").flat().contains("is one that Kafka 3.9 refuses"));
+        assertTrue(Ran.run("audit", file, "--upgrade-to", "3.9")
+            .flat().matches(".*No invalid value was found in \\S+ for Kafka 3\\.9\\..*"));
     }
 
     @ParameterizedTest

@@ -42,7 +42,7 @@ class SplitQuorumTest {
         assertFalse(loss.none());
         assertEquals(Optional.of(MINORITY), loss.minority());
         String reason = RecoverFrom.of(cluster, Recovering.recovery(cluster)).reason();
-        assertTrue(reason.startsWith("NOT YET: the last leader in this copy had the votes of only 2 of the 5 voters"), reason);
+        assertTrue(reason.startsWith("NOT YET: the last leader in this log had the votes of only 2 of the 5 voters"), reason);
     }
 
     @Test

@@ -1,0 +1,107 @@
+package kraftaudit.audit.answers;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Lookalikes;
+import kraftaudit.audit.Triage;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
+
+/** The rows that the first screen has for a cluster. Offsets, and the ways to prove more, are left to the full answers. */
+record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Triage triage) {
+
+    List<Answer> rows() {
+        List<Answer> rows = new ArrayList<>(List.of(voters(), answers.kip1262().brief(history())));
+        Lookalikes.found(report.analysis().profile()).map(numbers -> "The cluster id record was " + numbers + ".")
+            .ifPresent(numbers -> rows.add(new NodeAnswer(answers.kip1262().asCheck().question(), numbers, "")));
+        answers.overview().nodes().stream().skip(1).forEach(rows::add);
+        if (recommendsSource()) {
+            rows.add(new NodeAnswer(answers.recoverFrom().question(), source(), ""));
+        }
+        if (triage.diagnoses().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
+            rows.addAll(answers.overview().facts());
+        }
+        doubts().stream().map(NodeAnswer::doubt).forEach(rows::add);
+        return rows;
+    }
+
+    private CaptureHistory history() {
+        return report.cluster();
+    }
+
+    /** A single id would look like the number of voters. */
+    private Answer voters() {
+        CommittedVoters voters = CommittedVoters.brief(history(), recovery);
+        return voters.ids().size() != 1 ? voters
+            : new NodeAnswer(voters.question(), Nodes.of(report.analysis()).name(voters.ids()), voters.reason());
+    }
+
+    /** Between two histories, the plan itself offers the choice. */
+    private boolean recommendsSource() {
+        return !history().conflict() && triage.plan().stream().filter(step -> step.clusterId().equals(answers.clusterId()))
+            .anyMatch(step -> step.action().equals(Action.Type.RECOVER_QUORUM.name()));
+    }
+
+    private String source() {
+        Optional<String> copy = answers.recoverFrom().copy();
+        if (copy.isEmpty()) {
+            return "There is no metadata to recover from.";
+        }
+        if (history().copy(copy.get()).isEmpty()) {
+            return "Do NOT use this metadata log. It began when the quorum was formatted again.";
+        }
+        String owner = Copies.owners(report.analysis(), List.of(copy.get()));
+        return "The best choice is the metadata log of " + owner + ". "
+            + English.sentences(RecoverFrom.reasons(history(), recovery, Nodes.of(report.analysis())::brief, List.of())) + ".";
+    }
+
+    /** The last records of a healthy cluster are rarely proven, so that is only said if something else is in doubt. */
+    private List<String> doubts() {
+        List<String> rules = answers.undecided().rules();
+        boolean cut = report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history()));
+        boolean asked = history().options().highWatermark().isPresent();
+        boolean inDoubt = cut || !rules.isEmpty() || triage.diagnoses().stream().anyMatch(this::troublesQuorum);
+        if (!asked && !inDoubt) {
+            return List.of();
+        }
+        List<String> doubts = new ArrayList<>();
+        history().main().map(main -> main.held().endOffset() - main.provenEnd()).filter(count -> count > 0)
+            .ifPresent(count -> doubts.add(unproven("the last "
+                + (count == 1 ? "metadata record" : Names.count(count, "metadata record")))));
+        history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
+            .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
+        if (!doubts.isEmpty() && StoppedAnswer.of(history()).isPresent()) {
+            doubts.add("If Kafka was stopped everywhere when you copied the files, add --stopped to learn more.");
+        }
+        Undecided.unused(history()).ifPresent(why -> doubts.add("--high-watermark " + why + "."));
+        if (cut) {
+            doubts.add("The files may lack the end of the metadata log.");
+        }
+        if (!recommendsSource() && recovery.best().isPresent()) {
+            RecoverFrom.signsOfMore(history(), recovery, Nodes.of(report.analysis())::brief)
+                .forEach(sign -> doubts.add("The quorum may have later records: " + sign + "."));
+        }
+        if (!rules.isEmpty()) {
+            doubts.add("The audit could not finish " + Names.count(rules.size(), "check") + " (" + English.list(rules)
+                + "). Add --details to see why.");
+        }
+        return doubts;
+    }
+
+    private static String unproven(String records) {
+        return "The files do not show whether the quorum committed " + records + ".";
+    }
+
+    private boolean troublesQuorum(Diagnosis diagnosis) {
+        boolean ofQuorum = diagnosis.findings().isEmpty()
+            || diagnosis.findings().stream().anyMatch(finding -> finding.rule().family().isAboutTheQuorum());
+        return ofQuorum && diagnosis.urgency() != Urgency.OVER && diagnosis.clusterId().equals(answers.clusterId());
+    }
+}
