@@ -76,11 +76,10 @@ final class IncidentsCommand extends CaptureCommand {
             ChosenIncidents chosen = wanted.choose(capture.analysis(cluster).orThrow(), part);
             List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {
+                boolean whole = !period.isGiven() && wanted.isAll();
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
-                    (period.isGiven() ? part.given() : "") + (wanted.isAll() ? "" : " for these options"), details);
-                if (!period.isGiven() && wanted.isAll()) {
-                    IncidentsText.writeUnrecorded(page, capture.analysis(cluster).orThrow());
-                }
+                    (period.isGiven() ? part.given() : "") + (wanted.isAll() ? "" : " for these options"),
+                    whole ? IncidentsText.unrecorded(capture.analysis(cluster).orThrow()) : List.of(), details);
                 outside.forEach(sentence -> page.line(0, 2, sentence));
             } else {
                 tellOfMissing(outside);

@@ -143,7 +143,7 @@ final class Group {
             return " " + IncidentWords.sentence(alsoOn(names.apply(others), others.size(), lead.urgency(), same));
         }
         long further = alike.stream().flatMap(member -> member.finding().stream()).mapToLong(Finding::count).sum() - 1;
-        return further > 0 && onlyByRule ? " The audit found this in " + Names.count(further, "more place") + "." : "";
+        return further > 0 && onlyByRule ? " The same problem occurs in " + Names.count(further, "more place") + "." : "";
     }
 
     private static String alsoOn(String nodes, int count, Urgency urgency, boolean same) {

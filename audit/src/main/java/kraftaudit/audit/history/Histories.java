@@ -110,8 +110,16 @@ public final class Histories {
     /** The absences that no record of the metadata log shows, and so no incident, in the order of time. */
     public List<Absence> unrecorded(List<Integer> ids) {
         Stream<Absence> atEnd = ids.stream().map(this::node).filter(node -> node.absences().stream().noneMatch(Absence::lasts))
-            .flatMap(node -> node.failure().stream());
-        return Stream.concat(lostLeads.stream(), atEnd).sorted(Comparator.comparingLong(Absence::from)).toList();
+            .flatMap(node -> node.failure().or(node::kill).stream());
+        return Stream.of(lostLeads.stream(), atEnd, ids.stream().flatMap(id -> unnoticedStandstills(id).stream()))
+            .flatMap(some -> some).sorted(Comparator.comparingLong(Absence::from)).toList();
+    }
+
+    /** The times when a node stood still, and was neither fenced nor replaced as leader for it. */
+    public List<Absence> unnoticedStandstills(int id) {
+        List<Absence> known = Stream.concat(noticed.stream(), lostLeads.stream())
+            .filter(absence -> absence.node() == id && absence.cause() == CauseKind.FROZEN).toList();
+        return absences.standstills(id).stream().filter(still -> known.stream().noneMatch(still::overlaps)).toList();
     }
 
     /** See {@link Absences#reach}. */

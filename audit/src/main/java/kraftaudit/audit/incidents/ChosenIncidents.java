@@ -48,7 +48,7 @@ public record ChosenIncidents(CaptureHistory cluster, Coverage coverage, boolean
 
     private static boolean overlaps(Incident incident, Period period, long to) {
         if (period.timeFrom().isPresent()) {
-            return incident.from().timestamp() < period.timeTo().getAsLong() && incident.until().timestamp() >= period.timeFrom()
+            return incident.began() < period.timeTo().getAsLong() && incident.until().timestamp() >= period.timeFrom()
                 .getAsLong();
         }
         return incident.from().offset() < to && Math.max(incident.from().offset(), incident.until().offset()) >= period.from();

@@ -30,18 +30,24 @@ public final class IncidentsText {
     }
 
     /**
-     * @param chosenBy words for a period or a filter, to follow "No incident"; empty if there is none
-     * @param details  whether to tell the course of each incident, and to list the routine
+     * @param chosenBy   words for a period or a filter, to follow "No incident"; empty if there is none
+     * @param unrecorded see {@link #unrecorded}
+     * @param details    whether to tell the course of each incident, and to list the routine
      */
-    public static void write(Page page, ChosenIncidents chosen, String chosenBy, boolean details) {
+    public static void write(Page page, ChosenIncidents chosen, String chosenBy, List<String> unrecorded, boolean details) {
         List<Incident> incidents = chosen.incidents().stream().filter(incident -> !incident.planned()).toList();
         page.line(0, 2, Words.cluster(chosen.cluster()) + Overview.period(chosen.coverage()).map(period -> ", " + period)
             .orElse(""));
-        page.line(0, 2, (incidents.isEmpty() ? "No incident was found" : English.count(incidents.size(), "incident")) + chosenBy
+        String none = unrecorded.isEmpty() ? "No incident was found" : "The metadata log records no incident, but other files do";
+        page.line(0, 2, (incidents.isEmpty() ? none : English.count(incidents.size(), "incident")) + chosenBy
             + (incidents.size() > 1 ? ", worst first." : "."));
         CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()).forEach(sentence -> page.line(0, 2, sentence));
         for (int i = 0; i < incidents.size(); i++) {
             incident(page, i + 1, incidents.get(i), chosen, details);
+        }
+        if (!unrecorded.isEmpty()) {
+            page.heading("Not recorded in the metadata log");
+            unrecorded.forEach(line -> page.line(2, 4, line));
         }
         RoutineWords.line(chosen.incidents(), chosen.changes()).ifPresent(line -> page.blank().line(0, 2, "Routine: " + line));
         chosen.incidents().stream().filter(routine -> details && routine.planned()).forEach(routine ->
@@ -50,7 +56,7 @@ public final class IncidentsText {
     }
 
     /** What happened to nodes without leaving a record, so that it is in no incident or passes for routine. */
-    public static void writeUnrecorded(Page page, Analysis analysis) {
+    public static List<String> unrecorded(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
         List<String> lines = new ArrayList<>();
         for (Absence absence : Histories.of(analysis).unrecorded(nodes.all())) {
@@ -59,10 +65,10 @@ public final class IncidentsText {
         }
         analysis.incidents().stream().filter(Incident::planned).flatMap(routine -> routine.absences().stream())
             .flatMap(absence -> StatedCause.failedStart(absence).stream()).forEach(failed -> lines.add(failed.words()));
-        if (!lines.isEmpty()) {
-            page.heading("Shown by the text logs, but not by the metadata log");
-            lines.stream().distinct().forEach(line -> page.line(2, 4, IncidentWords.sentence(line)));
+        if (nodes.quorum().electionsFail() || nodes.quorum().isDeserted()) {
+            lines.add("the quorum has no leader at the end");
         }
+        return lines.stream().distinct().map(IncidentWords::sentence).toList();
     }
 
     private static void incident(Page page, int rank, Incident incident, ChosenIncidents chosen, boolean details) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.logs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -11,8 +12,11 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
+import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.report.Page;
+import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
@@ -76,7 +80,7 @@ public final class LogsText {
             String part = LogWords.unread(logs.files()).isEmpty() ? "" : "what could be read of ";
             page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : part)
                 + "these logs." + (errors == 0 ? "" : " Their warnings and other errors are listed below."));
-            notBack(logs).forEach(sentence -> page.line(0, 2, sentence));
+            openQuestions(page, logs);
             return;
         }
         LogTrouble first = logs.trouble().get(0);
@@ -90,7 +94,9 @@ public final class LogsText {
             known.ifPresent(entry -> page.line(2, 9, "Means  " + entry.means()));
         });
         advice(first).ifPresent(advice -> page.line(2, 9, "Do     " + advice));
-        List<LogTrouble> others = logs.trouble().subList(1, logs.trouble().size());
+        Map<Boolean, List<LogTrouble>> bySymptom = logs.trouble().stream().skip(1)
+            .collect(Collectors.partitioningBy(Symptoms.of(logs.trouble())::include));
+        List<LogTrouble> others = bySymptom.get(false);
         if (!others.isEmpty()) {
             page.heading("Also");
             others.stream().limit(MOST_TROUBLE).forEach(other -> page.line(2, 4, Stories.of(other).sentences()
@@ -99,9 +105,34 @@ public final class LogsText {
         if (others.size() > MOST_TROUBLE) {
             page.line(2, 4, "And " + (others.size() - MOST_TROUBLE) + " more below.");
         }
+        List<Integer> affected = bySymptom.get(true).stream().flatMap(symptom -> symptom.node().nodeId().stream().boxed())
+            .distinct().sorted().toList();
+        if (!affected.isEmpty()) {
+            page.blank().line(0, 2, "The repeated errors of " + Names.nodes("node", affected) + " below are to be expected "
+                + "while a node is missing.");
+        }
+        if (logs.trouble().stream().noneMatch(LogTrouble::lasts)) {
+            page.blank();
+            openQuestions(page, logs);
+        }
+    }
+
+    /** What a screen without lasting trouble does not cover. */
+    private static void openQuestions(Page page, ChosenLogs logs) {
+        notBack(logs).forEach(sentence -> page.line(0, 2, sentence));
+        if (logs.nodes().stream().anyMatch(node -> node.log().nodeId().isPresent())) {
+            page.line(0, 2, "Text logs alone do not show whether the cluster is healthy now. To find out, run "
+                + "`kraft-audit audit` on archives from `kraft-audit collect`.");
+        }
     }
 
     private static Optional<String> advice(LogTrouble trouble) {
+        if (trouble.missing().filter(gone -> gone instanceof Missing.Fenced fenced && fenced.complains()).isPresent()) {
+            return Optional.of("Check the network between " + LogWords.node(trouble.node()) + " and the controllers.");
+        }
+        if (trouble.kind() == LogTrouble.Kind.VANISHED) {
+            return Optional.of(AbsenceWords.advice(trouble.blame().kind()));
+        }
         if (trouble.missing().isPresent()) {
             return Optional.of("Check whether Kafka is running on " + LogWords.node(trouble.node()) + ", and whether the other "
                 + "nodes can connect to it. Before you start it, run `kraft-audit audit` on copies of the log directories.");

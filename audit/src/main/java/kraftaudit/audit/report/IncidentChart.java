@@ -41,8 +41,8 @@ final class IncidentChart {
     IncidentChart(Incident incident, Origin logEnd) {
         this.incident = incident;
         this.logEnd = logEnd.timestamp();
-        long begin = incident.from().timestamp();
-        long length = Math.max(10_000, incident.milliseconds());
+        long begin = incident.began();
+        long length = Math.max(10_000, incident.lasted());
         // A change long before would squeeze the incident itself.
         long first = incident.before().stream().limit(1).mapToLong(change -> change.at().timestamp())
             .filter(time -> begin - time <= 2 * length).reduce(begin, Math::min);

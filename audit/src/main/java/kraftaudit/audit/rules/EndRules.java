@@ -60,8 +60,8 @@ final class EndRules {
             Assessment assessment = Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, broker), IncidentWords.sentence(found))
                 .about(List.of(broker)).affecting(partitions).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of(broker)))
                 .at(removal.map(Origin::timestamp).orElse(-1L))
-                .because(removal.map(at -> "It was unregistered at " + TimeWords.second(at.timestamp()) + " (offset "
-                    + at.offset() + ").").stream().toList())
+                .because(removal.map(at -> "The broker was unregistered at " + TimeWords.second(at.timestamp())
+                    + " (metadata offset " + at.offset() + ").").stream().toList())
                 .because("Kafka does not move replicas by itself, so these partitions stay under-replicated.")
                 .needs(Action.of(Action.Type.ADMINISTER, "Move the replicas of broker " + broker + " to other brokers with "
                     + "kafka-reassign-partitions.sh, or add a broker with that id."));
@@ -124,7 +124,7 @@ final class EndRules {
         Optional<Absence> shutdown = node.last().filter(absence -> absence.cause() == CauseKind.STOPPED)
             .filter(absence -> absence.failedStarts().isEmpty() && isOutlived(analysis, absence));
         boolean inIncident = !Histories.of(analysis).lastingIncidents(node.id()).isEmpty();
-        if (shutdown.isEmpty() || nodes.quorum().hasNoLeader() || inIncident) {
+        if (shutdown.isEmpty() || nodes.quorum().hasNoLeader() || inIncident || isRemoved(analysis, node.id())) {
             return false;
         }
         if (Histories.of(analysis).isAnySeenRunning() && node.isLeftStopped() && node.liveness().isKnownDown()) {
@@ -135,12 +135,19 @@ final class EndRules {
         return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
     }
 
+    /** A broker that was unregistered is meant to stay down. */
+    private static boolean isRemoved(Analysis analysis, int id) {
+        return !Nodes.of(analysis).quorum().voters().contains(id) && analysis.health().brokers().stream()
+            .filter(phase -> phase.broker() == id).reduce((earlier, later) -> later)
+            .filter(last -> last.phase() == Broker.Phase.UNREGISTERED).isPresent();
+    }
+
     private static void reportLeftDown(Nodes nodes, NodeHistory node, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         long time = node.last().orElseThrow().from();
         String found = nodes.name(ids) + " was shut down at " + TimeWords.second(time) + node.starting()
             .map(process -> ", and its start at " + LogWords.time(process.first()) + " has not finished")
-            .orElse(", and is still down although others are running");
+            .orElse(", and is still down while other nodes are running");
         Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,9 +26,11 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.nodes.WrongAddress;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 
@@ -147,16 +150,8 @@ final class IncidentAssessments {
 
     private List<String> why() {
         List<String> why = new ArrayList<>();
-        List<String> reach = new ArrayList<>();
-        if (!incident.offline().isEmpty()) {
-            reach.add("Offline partitions by topic: " + Names.byTopic(incident.offline(), 3) + ".");
-        }
-        if (!incident.belowMinIsr().isEmpty()) {
-            reach.add("Partitions below min ISR by topic: " + Names.byTopic(incident.belowMinIsr(), 3) + ".");
-        }
-        if (!reach.isEmpty()) {
-            why.add(String.join(" ", reach));
-        }
+        byTopic("Offline partitions", incident.offline(), Episode.Type.OFFLINE).ifPresent(why::add);
+        byTopic("Partitions below min ISR", incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR).ifPresent(why::add);
         incident.absences().stream().sorted(Comparator.comparing(absence -> !absence.lasts()))
             .flatMap(absence -> AbsenceWords.evidence(absence, this::name).stream()).findFirst().ifPresent(why::add);
         incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
@@ -164,19 +159,25 @@ final class IncidentAssessments {
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
         if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The time shown is when Kafka fenced the broker. Its heartbeats had stopped a few seconds earlier "
-                + "(broker.session.timeout.ms, 9 s by default).");
+            why.add("The trouble began a few seconds before the time shown, because Kafka waits 9 s by default before it fences "
+                + "a silent broker.");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
-            why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ": "
+            why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ", when "
                 + IncidentWords.end(incident, this::name) + ".");
         }
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
             Change change = incident.before().get(0);
             why.add("A setting changed " + TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
-                + " before the trouble began (" + ChangeSentences.of(change) + "). This may be unrelated.");
+                + " before the trouble began, which may be unrelated (" + ChangeSentences.of(change) + ").");
         }
         return why;
+    }
+
+    /** While an outage lasts, the partitions that are back do not count. */
+    private Optional<String> byTopic(String which, Reach all, Episode.Type type) {
+        Reach reach = incident.outageLasts() ? Reach.of(lasting(type), incident.until()) : all;
+        return reach.isEmpty() ? Optional.empty() : Optional.of(which + " by topic: " + Names.byTopic(reach, 3) + ".");
     }
 
     /** Whether it changes a setting of the brokers, or of a topic that the incident reached. */
@@ -205,10 +206,14 @@ final class IncidentAssessments {
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
             .map(episode -> episode.trigger().node()).toList();
         add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory available again, with its data and "
-            + "under a path in log.dirs. Kafka uses it again after a restart.");
+            + "under a path in log.dirs.");
+        add(actions, Type.RESTART, withoutDirectory.stream().filter(node -> !needed.contains(node)).toList(),
+            "Restart Kafka, so that it uses that log directory again.");
+        boolean wrongAddress = WrongAddress.of(logs).stream().anyMatch(wrong -> wrong.corrected().isEmpty());
         List<Integer> behind = Stream.concat(nodes(lasting(Episode.Type.OUT_OF_SYNC)).stream(),
             lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK)
-                .map(episode -> episode.trigger().node())).filter(node -> !needed.contains(node)).toList();
+                .map(episode -> episode.trigger().node()))
+            .filter(node -> !needed.contains(node) && !withoutDirectory.contains(node) && !wrongAddress).toList();
         add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors in "
             + "server.log, for an advertised address that does not work, and for a replication throttle.");
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
@@ -241,9 +246,8 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Check whether Kafka is still running, because it may be frozen or cut off. If it is not running, look for a kill or "
-                + "a reboot in the logs of the machine or container. The copied text logs show no fatal error, but there "
-                + "may be newer ones.");
+            "Check whether Kafka is still running. If it is, it is frozen or cut off, and needs no start. If it is not, look for "
+                + "a kill or a reboot in the logs of the machine or container.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

@@ -1,5 +1,7 @@
 package kraftaudit.audit.rules;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,8 +16,8 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
@@ -30,6 +32,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** E13: the quorum has a leader at the end of the capture. */
@@ -53,12 +56,20 @@ final class LeaderAtEnd {
             report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, nodes, down(analysis, nodes, sure));
         } else if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
             report(verdict, Severity.IRREGULAR, input, nodes, deserted(analysis, nodes));
-        } else if (quorum.hasLongCampaign() && !isShutDown(analysis, nodes)) {
-            report(verdict, Severity.NOTE, input, nodes, Assessment.of(Urgency.UNCERTAIN, LeaderAtEnd.class,
+        } else if (hasOpenElection(nodes) && !isShutDown(analysis, nodes)) {
+            report(verdict, Severity.NOTE, input, nodes, Assessment.of(Urgency.AT_RISK, LeaderAtEnd.class,
                 "The quorum may have no leader: " + campaign(nodes) + ".").about(quorum.campaigning())
                 .because(IncidentWords.sentence(epochs(quorum)))
-                .because("The other voters may be down or unreachable, or their copies may be older."));
+                .because("The other voters may be down or unreachable, or their files were copied earlier.")
+                .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
+                    + "other.")));
         }
+    }
+
+    /** The last controller to be stopped can begin an election, so a short one only counts while a broker needs the quorum. */
+    private static boolean hasOpenElection(Nodes nodes) {
+        boolean isNeeded = nodes.brokers().stream().anyMatch(id -> !nodes.liveness(id).mayBeDown());
+        return nodes.quorum().hasLongCampaign() || !nodes.quorum().campaigning().isEmpty() && isNeeded;
     }
 
     /** People stop all nodes to copy them, and controllers write no sign of a clean shutdown. */
@@ -81,13 +92,14 @@ final class LeaderAtEnd {
             .filter(copy -> quorum.campaigning().contains(copy.id().nodeId().orElse(-1))).findFirst()
             .flatMap(copy -> copy.scan().quorumState().map(file -> Where.file(copy.id().name(), file.file())))
             .orElse(Where.nowhere());
-        String found = "the quorum " + (assessment.urgency() == Urgency.UNCERTAIN ? "may have" : "has") + " no leader: ";
+        String found = "the quorum " + (assessment.urgency() == Urgency.AT_RISK ? "may have" : "has") + " no leader: ";
         verdict.broken(severity, where, "", "", found + (isCampaign(quorum) ? campaign(nodes) + ", and " + epochs(quorum)
             : reason(nodes)), List.of(assessment));
     }
 
     private static boolean isCampaign(QuorumAtEnd quorum) {
-        return quorum.electionsFail() || quorum.down().isEmpty() && quorum.hasLongCampaign();
+        boolean votersAreMissing = !quorum.down().isEmpty() || !quorum.silent().isEmpty() && !quorum.hasLongCampaign();
+        return quorum.electionsFail() || !votersAreMissing;
     }
 
     private static String reason(Nodes nodes) {
@@ -100,8 +112,8 @@ final class LeaderAtEnd {
     }
 
     private static String epochs(QuorumAtEnd quorum) {
-        return "the elections have reached epoch " + quorum.epoch() + ", but "
-            + (quorum.lastEpoch() == 0 ? "no record was ever written" : "the last record is from epoch " + quorum.lastEpoch());
+        return "the elections have reached epoch " + quorum.epoch() + ", but " + (quorum.lastEpoch() == 0
+            ? "no record was ever written" : "no leader has written a record since epoch " + quorum.lastEpoch());
     }
 
     private static Assessment deserted(Analysis analysis, Nodes nodes) {
@@ -138,7 +150,7 @@ final class LeaderAtEnd {
             + "too slowly.").joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
             .blaming(new Blame(CauseKind.SLOW_NETWORK, quorum.campaigning()))
             .because("Since " + TimeWords.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
-                + "their addresses and credentials work. Each lost the lead within seconds.")
+                + "their addresses and credentials work. Each leader was lost again within seconds.")
             .because(IncidentWords.sentence(epochs(quorum)))
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look for delays in the network between the controllers, "
                 + "and for slow disks or overloaded machines. If the delay has to stay, raise "
@@ -191,13 +203,14 @@ final class LeaderAtEnd {
     private static Assessment down(Analysis analysis, Nodes nodes, boolean sure) {
         QuorumAtEnd quorum = nodes.quorum();
         String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
-            : "The quorum may have no leader: the files suggest that " + reason(nodes) + ".";
+            : "The quorum may have no leader, because the files suggest that " + reason(nodes) + ".";
         Optional<Object> refusal = refusal(NextStart.of(analysis), quorum);
         Object rootCause = refusal.isEmpty() ? Liveness.LOST_TAIL
             : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));
         Assessment noLeader = Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
-            .because((quorum.voters().size() == 1 ? "It is the only voter. "
+            .because(howTheyWent(analysis, nodes))
+            .because((quorum.voters().size() == 1 ? "The quorum has only one voter. "
                 : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
             .needs(Action.start(quorum.down()));
@@ -208,6 +221,24 @@ final class LeaderAtEnd {
         List<Integer> all = Stream.concat(quorum.down().stream(), unfenced.stream()).toList();
         return noLeader.about(all).because(IncidentWords.sentence(nodes.name(unfenced) + Names.verb(unfenced.size(), "is", "are")
             + " down too")).needs(Action.start(unfenced));
+    }
+
+    /** A sentence for the voters that were killed, and one for those that were shut down. Other rules report other causes. */
+    private static List<String> howTheyWent(Analysis analysis, Nodes nodes) {
+        List<NodeHistory> down = nodes.quorum().down().stream().map(Histories.of(analysis)::node).toList();
+        return Stream.of(CauseKind.KILLED, CauseKind.STOPPED)
+            .map(cause -> down.stream().filter(node -> node.blame().kind() == cause).flatMap(node -> node.last().stream())
+                .toList())
+            .filter(alike -> !alike.isEmpty()).map(alike -> howTheyWent(alike, nodes)).toList();
+    }
+
+    private static String howTheyWent(List<Absence> alike, Nodes nodes) {
+        Absence latest = Collections.max(alike, Comparator.comparingLong(Absence::from));
+        boolean together = alike.stream().allMatch(absence -> latest.from() - absence.from() < 1_000);
+        return IncidentWords.sentence(nodes.name(alike.stream().map(Absence::node).toList())
+            + Names.verb(alike.size(), "was", "were") + (latest.cause() == CauseKind.KILLED ? " killed" : " shut down")
+            + (together ? "" : ", the last one") + (latest.isMissedLate() ? " at or before " : " at ")
+            + TimeWords.second(latest.from()));
     }
 
     /** The brokers that went down with the quorum or after it. No record says so, and so no other diagnosis does. */

@@ -36,8 +36,8 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Remedy;
+import kraftaudit.replay.nodes.Standstill;
 
 /** H10: Kafka's text logs report no fatal error and no serious trouble. */
 final class LoggedTrouble {
@@ -172,10 +172,8 @@ final class LoggedTrouble {
 
     /** A controller that only follows is missed by nobody when it stands still. */
     private boolean isLoneStandstill(LogTrouble trouble) {
-        Histories histories = Histories.of(input.analysis());
-        return trouble.events().get(0).is("STOOD_STILL") && trouble.node().nodeId().stream().anyMatch(id ->
-            Stream.concat(histories.node(id).absences().stream(), histories.lostLeads().stream())
-                .noneMatch(absence -> absence.node() == id && absence.cause() == CauseKind.FROZEN));
+        return trouble.events().get(0).is("STOOD_STILL") && trouble.node().nodeId().stream()
+            .anyMatch(id -> !Histories.of(input.analysis()).unnoticedStandstills(id).isEmpty());
     }
 
     /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
@@ -220,20 +218,20 @@ final class LoggedTrouble {
         }
         if (outdated) {
             boolean known = nodes.all().containsAll(assessment.nodes());
-            assessment = assessment.because(known ? "The node has run since this text log ends. Add its newer logs."
+            assessment = assessment.because(known ? "This text log is old, and the node has run since. Add its newer logs."
                 : "The cluster has no such node, and this text log ends before the metadata log begins.");
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
             assessment = assessment.because("Other files show the node running, so it may have been started again.");
         } else if (sameEvent.isNotInFiles(trouble)) {
-            assessment = assessment.because("The copy of the node's files does not show this cause. If you have removed it since "
-                + "that start, the node only has to be started.");
+            assessment = assessment.because("The node's files no longer show this problem. If you have already fixed it, "
+                + "you only have to start the node.");
         }
         if (!urgency.isPressing()) {
             return assessment;
         }
         if (!sameEvent.hasRepair(trouble)) {
             String advice = cause(trouble).known().map(KnownMessage::advice).filter(text -> !text.isEmpty())
-                .orElse("Read the entry that the diagnosis names, with its stack trace and the lines before it.");
+                .orElse("Read the log entry that is cited above, with its stack trace and the lines before it.");
             assessment = assessment.needs(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP,
                 assessment.nodes(), advice));
         }
@@ -248,7 +246,7 @@ final class LoggedTrouble {
             .filter(change -> failed.utc().isPresent() && change.at().timestamp() <= failed.millis())
             .reduce((earlier, later) -> later).filter(change -> change.action() == kraftaudit.replay.state.Action.DELETED)
             .map(change -> "The credential of user " + change.entity().name() + " had been removed at "
-                + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ").");
+                + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ").");
     }
 
     /** What the text log says, without any action. */
@@ -258,21 +256,26 @@ final class LoggedTrouble {
         Tale story = story(trouble);
         String details = story.rest().map(rest -> rest + " ").orElse("");
         String trace = LogWords.exceptionBeyond(story.sentences(), cause).filter(any -> cause.reason().isEmpty())
-            .map(words -> " The exception is " + words + ".").orElse("");
+            .map(words -> " The stack trace shows " + words + ".").orElse("");
         Optional<LogLine> earlier = trouble.endings().stream().findFirst().flatMap(Ending::cause)
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
-        List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty()).stream()
-            .toList());
+        List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty())
+            .filter(any -> !sameEvent.isExplainedByFiles(trouble)).stream().toList());
         // Details continue the headline, so they come before what the error means.
         why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + "." + trace
             + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
-        Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(began(trouble).utc().orElse(-1))
+        long time = trouble.standstills().stream().mapToLong(Standstill::from).min().orElse(began(trouble).utc().orElse(-1));
+        Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why);
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
     }
 
     private Assessment unconfirmed(LogTrouble trouble, Assessment assessment) {
+        if (trouble.kind() == Kind.TAILS_CUT) {
+            // Its headline claims no loss.
+            return assessment;
+        }
         return assessment.saying("An unconfirmed log line says that " + story(trouble).headline() + ".");
     }
 

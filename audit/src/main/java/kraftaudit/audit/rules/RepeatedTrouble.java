@@ -73,7 +73,7 @@ final class RepeatedTrouble {
         CauseKind cause = absences.get(0).cause();
         Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(), absences)
             .because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
-        if (cause == CauseKind.CUT_OFF && absences.size() == 1) {
+        if (reach != Reachability.RESTORED && absences.size() == 1) {
             assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
         }
         if (reach == Reachability.RESTORED) {
@@ -81,7 +81,7 @@ final class RepeatedTrouble {
         }
         return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
             + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
-            .because("A node can follow the metadata log even so, because for that only its own calls have to get through.");
+            .because("If only its incoming connections are blocked, a node still follows the metadata log and looks healthy.");
     }
 
     private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {

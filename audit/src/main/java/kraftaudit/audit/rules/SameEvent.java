@@ -3,6 +3,7 @@ package kraftaudit.audit.rules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
+import kraftaudit.audit.logs.trouble.Symptoms;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
@@ -27,7 +29,6 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.Reachability;
 
@@ -38,26 +39,19 @@ final class SameEvent {
     /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
     private static final List<String> ON_SETTINGS = List.of("N02", "N09", "N13");
     private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
-    /** Errors that no incident brings about. */
-    private static final Set<String> OF_CLIENTS = Set.of("CLIENT_LOGIN_FAILED", "DENIED", "OLD_CLIENT", "WRONG_PROTOCOL");
     /** An error that is still repeated this long after an incident is trouble of its own. */
     private static final long AFTERMATH_MS = 10_000;
 
     private final Analysis analysis;
     private final Nodes nodes;
-    private final boolean isAnyNodeDown;
-    private final boolean isFormerLeaderOutOfReach;
+    private final Symptoms symptoms;
     /** The incidents of which each line states a cause. */
     private final Map<LogLine, List<Incident>> incidents = new HashMap<>();
 
     SameEvent(ClusterInput input, Nodes nodes, List<LogTrouble> troubles) {
         analysis = input.analysis();
         this.nodes = nodes;
-        Histories histories = Histories.of(analysis);
-        isAnyNodeDown = nodes.quorum().electionsFail() || nodes.quorum().isDeserted() || !nodes.quorum().down().isEmpty()
-            || nodes.all().stream().map(histories::node).anyMatch(NodeHistory::isAway)
-            || troubles.stream().anyMatch(trouble -> isDown(trouble, input));
-        isFormerLeaderOutOfReach = histories.lostLeads().stream().map(histories::reach).anyMatch(Reachability.BROKEN::equals);
+        symptoms = new Symptoms(away(input, nodes, troubles));
         for (Incident incident : analysis.unplanned()) {
             StatedCause.of(incident).stream().filter(cause -> !killedOthers(incident, cause.node()))
                 .forEach(cause -> incidents.computeIfAbsent(cause.line(), line -> new ArrayList<>()).add(incident));
@@ -69,8 +63,18 @@ final class SameEvent {
         return incident.absences().stream().anyMatch(absence -> absence.node() != node && absence.cause() == CauseKind.KILLED);
     }
 
-    private static boolean isDown(LogTrouble trouble, ClusterInput input) {
-        return trouble.kind() == LogTrouble.Kind.DOWN && !LogTrouble.isOutdated(input.cluster(), trouble.node());
+    /** The nodes that any source shows to be down or out of reach at the end. */
+    private static Set<Integer> away(ClusterInput input, Nodes nodes, List<LogTrouble> troubles) {
+        Histories histories = Histories.of(input.analysis());
+        QuorumAtEnd quorum = nodes.quorum();
+        Set<Integer> away = new HashSet<>(quorum.electionsFail() || quorum.isDeserted() ? quorum.voters() : quorum.down());
+        nodes.all().stream().filter(id -> histories.node(id).isAway() || nodes.liveness(id).isKnownDown()).forEach(away::add);
+        histories.lostLeads().stream().filter(lost -> histories.reach(lost) == Reachability.BROKEN)
+            .forEach(lost -> away.add(lost.node()));
+        troubles.stream().filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN).map(LogTrouble::node)
+            .filter(log -> !LogTrouble.isOutdated(input.cluster(), log)).flatMapToInt(log -> log.nodeId().stream())
+            .filter(id -> nodes.liveness(id) != Liveness.RUNNING).forEach(away::add);
+        return away;
     }
 
     /** The root causes under which the other rules report it. */
@@ -108,14 +112,14 @@ final class SameEvent {
     /** Whether repeated errors are what one expects during an incident or an outage that other rules report. */
     boolean isSymptom(LogTrouble trouble) {
         LogEvent event = trouble.events().get(trouble.events().size() - 1);
-        if (OF_CLIENTS.contains(event.kind())) {
+        if (!Symptoms.canBe(trouble)) {
             return false;
         }
         if (event.is("BROKER_FENCED") && analysis.last().timestamp() >= event.last().millis()) {
             // The metadata log has the same event, and what became of the broker.
             return true;
         }
-        if (isAnyNodeDown || isFormerLeaderOutOfReach && LogTrouble.isAboutPeers(event)) {
+        if (symptoms.include(trouble)) {
             return true;
         }
         return rootCauses(trouble, Urgency.AT_RISK).isEmpty()

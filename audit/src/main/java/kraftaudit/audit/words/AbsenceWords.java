@@ -44,7 +44,7 @@ public final class AbsenceWords {
     }
 
     /**
-     * Sentences on how we know the cause, unless a line of the text log states it.
+     * Sentences on how we know the cause, unless it is an error that a line of the text log states.
      *
      * @param names says what to call some nodes
      */
@@ -54,21 +54,23 @@ public final class AbsenceWords {
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
         Optional<LogLine> reported = absence.reported().map(LogEvent::line);
         if (absence.culprit() != absence.node()) {
-            return calls.map(line -> IncidentWords.sentence(names.apply(List.of(absence.culprit())) + " won an election while "
-                + "the calls to it timed out, so its own calls got through (" + line + ")"));
+            return calls.map(line -> IncidentWords.sentence(names.apply(List.of(absence.culprit())) + " could reach the others "
+                + "and won an election, but their calls to it timed out (" + line + ")"));
         }
         return switch (absence.cause()) {
             case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. A "
-                + "reformatted disk would leave the same traces.");
-            case DISK_RESTORED -> reported.map(line -> log + " shows a complete shutdown, but the next start found no sign of "
-                + "it (" + line + "). Moving the data without its hidden files would leave the same traces.");
+                + "reformatted disk would look the same.");
+            case DISK_RESTORED -> reported.map(line -> log + " shows a clean shutdown, but the next start found no "
+                + "clean-shutdown file (" + line + "). That also happens if the data is moved without its hidden files.");
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
-                + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition was shorter than before") + " ("
-                + event.line() + ").");
-            case KILLED -> Optional.of(log + ofKill(absence) + " A power loss would leave the same traces.");
+                + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition lacked its newest messages")
+                + " (" + event.line() + ").");
+            case KILLED -> Optional.of(log + ofKill(absence) + " A power loss can look the same.");
             case FROZEN -> Optional.of(absence.lasts()
                 ? "The process of " + node + " still exists, but it has neither logged nor fetched anything since then."
-                : log + " shows no failed heartbeat until it was back.").filter(any -> reported.isEmpty());
+                : "A broker that is cut off logs its failed heartbeats, but " + node + " logged none until it was back.")
+                .filter(any -> reported.isEmpty()).or(() -> reported.map(line -> log + " shows when it resumed (" + line
+                    + ")."));
             case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but calls between it and other "
                 + "nodes failed (" + line + ")") + " The others could still reach each other.");
             case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their calls timed out ("
@@ -95,8 +97,10 @@ public final class AbsenceWords {
         String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
             case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " now has a new, empty disk"));
-            case DISK_RESTORED -> Optional.of("The data of " + name + " ends before Kafka last ran there. Either "
-                + "its disk was restored from a snapshot, or the copy is old.");
+            case DISK_RESTORED -> Optional.of("The files of " + name + " are older than its last run. Either its disk was "
+                + "restored from a snapshot, or the files were copied too early.");
+            case POWER_LOSS -> Optional.of("The partitions of " + name + " lack their last writes, so the machine probably lost "
+                + "power.");
             default -> Optional.empty();
         };
     }
@@ -105,6 +109,7 @@ public final class AbsenceWords {
     public static String advice(CauseKind cause) {
         return switch (cause) {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
+            case POWER_LOSS -> "Find out why the machine lost power or crashed.";
             case FROZEN -> "Check the host, the garbage collector and the disk for long pauses.";
             case CUT_OFF -> "Check the network to and from the other nodes.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";

@@ -54,11 +54,12 @@ public final class IncidentFactSheet {
             case LOST -> "LOST";
         };
         String time = TimeWords.second(incident.began());
+        String before = incident.beganEarlier() ? "at or before " : "";
         if (time.equals(TimeWords.second(from.timestamp()))) {
-            String before = incident.beganEarlier() ? "at or before " : "";
             return (from.checkpoint() ? "before " : before) + time + ", " + record;
         }
-        return time + " (first recorded at " + TimeWords.second(from.timestamp(), incident.began()) + ", " + record + ")";
+        return before + time + " (first recorded at " + TimeWords.second(from.timestamp(), incident.began()) + ", " + record
+            + ")";
     }
 
     private static void outage(List<List<String>> facts, String name, Incident incident, Reach reach, int most) {

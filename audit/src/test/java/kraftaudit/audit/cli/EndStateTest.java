@@ -100,7 +100,8 @@ class EndStateTest {
         JsonNode audit = audit(nodes);
         assertEquals("DOWN CUT_OFF [11]", typedDiagnoses(audit).get(0));
         assertFalse(audit.get("plan").findValuesAsText("action").contains("START"), audit::toString);
-        assertFalse(Ran.run("logs", nodes).flat().contains("is down or cut off"));
+        assertFalse(Ran.run("logs", nodes).flat().contains("is down"));
+        assertTrue(Ran.run("logs", nodes).flat().startsWith("Node 11 is running, but its calls to the controllers fail."));
     }
 
     /**
@@ -124,7 +125,7 @@ class EndStateTest {
     @Test
     void aMissingNodeStandsBeforeTheErrorsThatItCauses() throws Exception {
         String logs = Ran.run("logs", input("two-of-three-killed")).flat();
-        assertTrue(logs.startsWith("Node 1 is down or cut off."), logs);
+        assertTrue(logs.startsWith("Node 1 is down, frozen or cut off."), logs);
     }
 
     @Test
@@ -134,7 +135,8 @@ class EndStateTest {
             Path notes = Path.of(nodes, node, "data/kraft-audit-collect.txt");
             Files.writeString(notes, Files.readString(notes).replaceAll("held by process \\d+", "free"));
         }
-        assertHas(audit(nodes).get("diagnoses").toString(), "The quorum has no leader", "Broker 11 is down too.");
+        assertHas(audit(nodes).get("diagnoses").toString(), "The quorum has no leader", "Broker 11 is down too.",
+            "Controllers 1 and 2 were killed");
     }
 
     @Test

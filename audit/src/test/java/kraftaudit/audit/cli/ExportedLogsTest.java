@@ -122,7 +122,8 @@ class ExportedLogsTest {
         Files.writeString(folder.resolve(name), exported(real(HALTED), name));
         for (String command : List.of("logs", "audit")) {
             String said = Ran.run(command, folder.toString()).flat();
-            assertTrue(said.matches("Node 1 halted at \\S+ \\S+ no space left on device .*") && !said.contains("Not exam"), said);
+            assertTrue(said.matches("Node 1 halted at \\S+ \\S+ no space left on device\\. .*")
+                && !said.contains("Not exam"), said);
         }
     }
 

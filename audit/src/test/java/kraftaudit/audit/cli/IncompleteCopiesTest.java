@@ -83,8 +83,8 @@ class IncompleteCopiesTest {
     @Test
     void aFailedStartWhoseCauseIsGoneSaysSo() throws IOException {
         unpack("will-not-start", "node1/data/lost+found");
-        assertTrue(audit().contains("does not show this cause"), audit());
-        assertFalse(Ran.run("audit", sample("will-not-start").toString()).flat().contains("does not show this cause"));
+        assertTrue(audit().contains("no longer show this problem"), audit());
+        assertFalse(Ran.run("audit", sample("will-not-start").toString()).flat().contains("no longer show this problem"));
     }
 
     @Test

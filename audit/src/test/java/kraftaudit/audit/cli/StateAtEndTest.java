@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.WrittenLog;
 import org.apache.kafka.common.Uuid;
@@ -111,6 +113,27 @@ class StateAtEndTest {
         assertEquals(List.of("ONGOING [1] true"), loggedTrouble());
         log(1, FENCED + "[2026-03-02 10:01:09,000] INFO [QuorumController id=1] The request from broker 11 to unfence has been "
             + "granted because it has caught up (a.B)\n");
+        assertEquals(List.of(), loggedTrouble());
+    }
+
+    private static String unreachable(int peer) {
+        return IntStream.range(10, 20).mapToObj(second -> "[2026-03-02 10:02:" + second + ",000] WARN [RaftManager id=#] "
+            + "Connection to node " + peer + " (/10.0.0.9:9093) could not be established. (a.B)\n").collect(Collectors.joining());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false", "-2, false", "3, true"})
+    void aMissingNodeOnlyExplainsTheCallsToItself(int peer, boolean standsAlone) throws Exception {
+        log(1, unreachable(peer));
+        log(2, STOPPED);
+        String screen = Ran.run("logs", folder.toString()).flat();
+        assertEquals(standsAlone, screen.contains("Node 1 keeps reporting"), screen);
+    }
+
+    @Test
+    void callsToABootstrapServerAreOverOnceANodeHasStarted() throws Exception {
+        log(1, unreachable(-2));
+        log(2, STOPPED + start("10:02"));
         assertEquals(List.of(), loggedTrouble());
     }
 

@@ -1,8 +1,11 @@
 package kraftaudit.audit.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.drill.Truth.Injected;
 import kraftaudit.audit.drill.Truth.Phase;
@@ -10,14 +13,17 @@ import kraftaudit.audit.drill.Truth.Phase;
 /** Compares the diagnoses of one capture with what was injected. It knows nothing of the product but its JSON. */
 record CauseJudge(Truth truth, List<Said> diagnoses) {
     private static final Set<String> LASTING = Set.of("ACT_NOW", "DOWN", "AT_RISK");
+    /** These strike at the moment that the truth notes. Other faults take a restart, or some writes, to show. */
+    private static final Set<String> SUDDEN = Set.of("KILLED", "FROZEN", "CUT_OFF", "POWER_LOSS");
+    private static final long TOLERANCE_MS = 3_000;
 
     /** One diagnosis. */
-    record Said(String urgency, String kind, List<Integer> nodes, String summary) {
+    record Said(String urgency, String kind, List<Integer> nodes, String summary, Optional<Instant> time) {
         static Said of(JsonNode diagnosis) {
             List<Integer> nodes = new ArrayList<>();
             diagnosis.get("causeNodes").forEach(node -> nodes.add(node.asInt()));
             return new Said(diagnosis.get("urgency").asText(), diagnosis.get("causeKind").asText(), nodes,
-                diagnosis.get("summary").asText());
+                diagnosis.get("summary").asText(), Optional.ofNullable(diagnosis.get("time").textValue()).map(Instant::parse));
         }
 
         static Said ofTrouble(JsonNode trouble) {
@@ -30,7 +36,8 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
             };
             List<Integer> nodes = new ArrayList<>();
             trouble.path("causeNodes").forEach(node -> nodes.add(node.asInt()));
-            return new Said(urgency, trouble.path("causeKind").asText("NOT_SHOWN"), nodes, trouble.get("summary").asText());
+            return new Said(urgency, trouble.path("causeKind").asText("NOT_SHOWN"), nodes, trouble.get("summary").asText(),
+                Optional.empty());
         }
 
         boolean namesCause() {
@@ -61,6 +68,20 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
         List<Injected> same = truth.faults().stream().filter(fault -> fault.kind().equals(said.kind())).toList();
         return same.stream().anyMatch(fault -> fault.nodes().isEmpty())
             || !same.isEmpty() && same.stream().flatMap(fault -> fault.nodes().stream()).toList().containsAll(said.nodes());
+    }
+
+    /** Whether the first diagnosis is right about a sudden fault, but gives a time at which none of its kind struck. */
+    boolean isMisdated() {
+        if (mark() != Mark.RIGHT || !SUDDEN.contains(diagnoses.get(0).kind()) || diagnoses.get(0).time().isEmpty()) {
+            return false;
+        }
+        Said first = diagnoses.get(0);
+        List<Instant> times = truth.faults().stream().filter(fault -> fault.kind().equals(first.kind()))
+            .map(fault -> Instant.parse(fault.time())).toList();
+        // Of a fault with several rounds, the truth only has the time of the first.
+        boolean mayBeLater = Set.copyOf(times).size() < times.size() || first.summary().contains("or before");
+        return times.stream().mapToLong(time -> Duration.between(time, first.time().get()).toMillis())
+            .noneMatch(late -> late >= -TOLERANCE_MS && (mayBeLater || late <= TOLERANCE_MS));
     }
 
     /** Trouble lasts, and no diagnosis says that any does. Doubt is not enough. */

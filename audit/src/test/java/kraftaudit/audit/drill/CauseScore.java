@@ -83,6 +83,9 @@ public final class CauseScore {
         if (judge.isFalseAlarm()) {
             marks.add("FALSE_ALARM");
         }
+        if (judge.isMisdated()) {
+            marks.add("MISDATED");
+        }
         if (!judge.contradictions().isEmpty()) {
             marks.add("CONTRADICTION");
         }

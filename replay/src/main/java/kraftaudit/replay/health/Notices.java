@@ -23,9 +23,14 @@ final class Notices {
     /** The phases in which brokers had none of the log directories of the phase before. */
     private final List<Health.BrokerPhase> newDisks = new ArrayList<>();
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
+    /** See {@link Notice#upSince}. */
+    private final Map<Episode, Long> upSince = new IdentityHashMap<>();
 
-    Notices(Absences absences, Health health) {
+    /** @param quorum see {@link QuorumHealth} */
+    Notices(Absences absences, Health health, List<Episode> quorum) {
         this.absences = absences;
+        noteReturns(Episode.only(Episode.Type.BROKER_DOWN, health.episodes()));
+        noteReturns(Episode.only(Episode.Type.CONTROLLER_RESTART, quorum));
         for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
             downs.computeIfAbsent(down.node(), broker -> new TreeMap<>()).put(down.from().offset(), down);
         }
@@ -35,6 +40,15 @@ final class Notices {
             if (!before.isEmpty() && !phase.directories().isEmpty() && Collections.disjoint(before, phase.directories())) {
                 newDisks.add(phase);
             }
+        }
+    }
+
+    /** @param episodes of one type, in the order of the log */
+    private void noteReturns(List<Episode> episodes) {
+        Map<Integer, Long> back = new HashMap<>();
+        for (Episode episode : episodes) {
+            upSince.put(episode, back.getOrDefault(episode.node(), -1L));
+            episode.ended().ifPresent(end -> back.put(episode.node(), end.time()));
         }
     }
 
@@ -52,7 +66,8 @@ final class Notices {
         }
         OptionalLong back = episode.ended().stream().mapToLong(Cause::time).findFirst();
         return explained.computeIfAbsent(episode, any -> Optional.of(absences.explain(
-            new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode)))));
+            new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode),
+                upSince.getOrDefault(episode, -1L)))));
     }
 
     /** Whether a broker is known to have run until after a time. */
@@ -90,7 +105,7 @@ final class Notices {
         long missedAfter = down.began().time() - time;
         if (ofController.type() == Episode.Type.VOTER_DOWN) {
             // A copy is old, and does not date the failure, if its broker was still heard well after its end.
-            return down.lasts() && missedAfter <= (down.isFailure() ? Thresholds.SESSION : 0);
+            return down.lasts() && missedAfter <= (down.isFailure() ? Absences.FENCED_WITHIN_MS : 0);
         }
         if (ofController.type() != Episode.Type.CONTROLLER_RESTART || down.isStall() || missedAfter > Thresholds.AFTERMATH) {
             return false;

@@ -22,8 +22,6 @@ final class Thresholds {
     static final long NO_LEADER = 10 * SECOND;
     /** After a time without a leader, the nodes that were down with it have registered or are fenced within this time. */
     static final long AFTERMATH = MINUTE;
-    /** A silent broker is fenced within this time: its session of 9 s, or 18 s with Strimzi, and perhaps an election. */
-    static final long SESSION = 25 * SECOND;
     /** Copies that end closer to each other are taken for a capture of running nodes. */
     static final long EARLY_COPY = MINUTE;
 

@@ -141,7 +141,8 @@ final class Burst {
 
     /** Whether a repeat at this time belongs to it. Threads log slightly out of order. */
     boolean reaches(Stamp stamp) {
-        return Math.abs(stamp.written() - last.written()) <= (isEssential() ? 0 : GAP);
+        long gap = is(Standstills.ID) ? Standstills.WAKING_MS : GAP;
+        return Math.abs(stamp.written() - last.written()) <= (isEssential() ? 0 : gap);
     }
 
     /** Whether it marks a step in the life of its process, so that its own time matters. */

@@ -9,6 +9,10 @@ import java.util.regex.Pattern;
  * the process was not running in between.
  */
 final class Standstills {
+    /** Their entry in the catalogue. */
+    static final String ID = "STOOD_STILL";
+    /** A process that wakes up gives up all its open requests within this time. A later line is about another standstill. */
+    static final long WAKING_MS = 2_000;
     /** How long a request has waited, and its timeout. */
     static final Pattern WAITED =
         Pattern.compile("since send: ([0-9]{1,12})ms, (?:throttle time: [0-9]+ms, )?request timeout: ([0-9]{1,12})ms");

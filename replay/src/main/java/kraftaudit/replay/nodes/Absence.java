@@ -18,34 +18,39 @@ import kraftaudit.replay.cluster.LogEvent;
  * @param calls        the failed calls from or to the node that show the cause
  */
 public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term> lostTerm, Optional<Ending> ending,
-                      List<Ending> failedStarts, Optional<LogEvent> reported, Optional<FailedCalls> calls) {
+                      List<Ending> failedStarts, Optional<LogEvent> reported, Optional<FailedCalls> calls, Onset onset) {
     public Absence {
         failedStarts = List.copyOf(failedStarts);
     }
 
     static Absence unexplained(Notice notice, Optional<Term> lostTerm) {
+        Onset onset = lostTerm.map(term -> Onset.at(term.last())).orElse(new Onset(notice.time(), !notice.isLate()));
         return new Absence(notice, CauseKind.NOT_SHOWN, notice.node(), lostTerm, Optional.empty(), List.of(), Optional.empty(),
-            Optional.empty());
+            Optional.empty(), onset);
+    }
+
+    Absence dated(Onset other) {
+        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, onset.refined(other));
     }
 
     Absence as(CauseKind kind) {
-        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, calls);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, calls, onset);
     }
 
     Absence endedBy(Optional<Ending> end, List<Ending> failed) {
-        return new Absence(notice, cause, culprit, lostTerm, end, failed, reported, calls);
+        return new Absence(notice, cause, culprit, lostTerm, end, failed, reported, calls, onset);
     }
 
     Absence reportedAs(CauseKind kind, LogEvent event) {
-        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, Optional.of(event), calls);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, Optional.of(event), calls, onset);
     }
 
     Absence shownAs(CauseKind kind, FailedCalls failed) {
-        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, Optional.of(failed));
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, Optional.of(failed), onset);
     }
 
     Absence causedBy(int other) {
-        return new Absence(notice, cause, other, lostTerm, ending, failedStarts, reported, calls);
+        return new Absence(notice, cause, other, lostTerm, ending, failedStarts, reported, calls, onset);
     }
 
     public Blame blame() {
@@ -58,6 +63,10 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     public boolean lasts() {
         return notice.back().isEmpty();
+    }
+
+    public boolean overlaps(Absence other) {
+        return from() <= other.notice.back().orElse(Long.MAX_VALUE) && other.from() <= notice.back().orElse(Long.MAX_VALUE);
     }
 
     public boolean isStall() {
@@ -76,9 +85,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** Whether it began some time before {@link #from}, because nothing dates it but the moment when it was missed. */
     public boolean isMissedLate() {
-        boolean byOthers = notice.isOfFencing() || notice.type() == Notice.Type.NEW_CONTROLLER;
-        return byOthers && notice.type() != Notice.Type.CONTROLLED_SHUTDOWN && from() == notice.time()
-            && cause != CauseKind.STOPPED;
+        return !onset.exact() && ending.filter(Ending::isFailure).isEmpty() && cause != CauseKind.STOPPED;
     }
 
     /** Whether the node's text log shows a shutdown at the very time when it began. */
@@ -92,19 +99,23 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
     }
 
-    /**
-     * When it began: with the line that states a failure, or with a leader's last record. Other nodes are only missed some
-     * seconds late.
-     */
+    /** When it began. A line that states a failure outranks every other sign. */
     public long from() {
-        long missed = lostTerm.map(Term::last).orElse(notice.time());
-        return ending.filter(Ending::isFailure).map(failure -> Math.min(failure.at().millis(), notice.time())).orElse(missed);
+        return ending.filter(Ending::isFailure).map(failure -> Math.min(failure.at().millis(), notice.time()))
+            .orElse(onset.time());
     }
 
-    /** For how many milliseconds a leader stood still; empty unless both ends of that time are known. */
+    /** For how many milliseconds it stood still; empty unless both ends of that time are known. */
     public OptionalLong frozenFor() {
         Optional<LogEvent> awake = reported.filter(event -> event.is(Stalls.LOST_LEAD));
-        return awake.isPresent() ? OptionalLong.of(awake.get().first().millis() - from()) : OptionalLong.empty();
+        if (awake.isPresent()) {
+            return OptionalLong.of(awake.get().first().millis() - from());
+        }
+        return standstill().stream().mapToLong(Standstill::millis).findFirst();
+    }
+
+    Optional<Standstill> standstill() {
+        return reported.flatMap(Standstill::of).filter(still -> still.explains(notice.time()));
     }
 
     /** Whether something shows that it was not part of planned work. */

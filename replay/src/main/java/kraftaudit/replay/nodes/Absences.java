@@ -10,6 +10,7 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
@@ -20,14 +21,15 @@ public final class Absences {
     /** How far the clocks of two nodes may differ, and how long the controller may take to miss a broker. */
     public static final long SLACK_MS = 60_000;
 
-    /** A new leader fences a silent broker after one session: 9 s by default, 18 s with Strimzi. */
-    private static final long FENCED_WITHIN_MS = 20_000;
+    /** A silent broker is fenced within this time: its session of 9 s, or 18 s with Strimzi, and perhaps an election. */
+    public static final long FENCED_WITHIN_MS = 25_000;
     private static final long RESTARTED_WITHIN_MS = 10 * 60_000;
 
     private final List<Term> terms;
     private final TextLogs logs;
     private final Map<Integer, Sighting> sightings;
     private final Stalls stalls;
+    private final Onsets onsets;
 
     /**
      * @param terms     those of the main branch
@@ -37,7 +39,9 @@ public final class Absences {
         this.terms = List.copyOf(terms);
         this.logs = logs;
         this.sightings = Map.copyOf(sightings);
-        stalls = new Stalls(this.terms, logs);
+        Contacts contacts = new Contacts(logs);
+        stalls = new Stalls(this.terms, logs, contacts);
+        onsets = new Onsets(contacts, this.sightings);
     }
 
     public static Absences of(CaptureHistory history, TextLogs logs) {
@@ -51,7 +55,7 @@ public final class Absences {
 
     public Absence explain(Notice notice) {
         Absence open = Absence.unexplained(notice, lostTerm(notice));
-        Absence absence = told(notice).map(log -> explain(open, log)).filter(Absences::isTold).findFirst()
+        Absence absence = told(notice).map(log -> onsets.date(explain(open, log), log)).filter(Absences::isTold).findFirst()
             .orElseGet(() -> ended(open, Optional.empty(), List.of()));
         // A disk is often replaced because it has failed, and then that is the cause.
         boolean halted = absence.ending().filter(Ending::isFailure).isPresent();
@@ -96,6 +100,18 @@ public final class Absences {
             }
         }
         return found;
+    }
+
+    /** The times when a node's own text log says that it stood still. Nobody misses a controller that only follows. */
+    public List<Absence> standstills(int node) {
+        return logs.ofNode(node).stream().flatMap(log -> log.events().stream()).filter(event -> event.is(Stalls.STOOD_STILL))
+            .flatMap(event -> Standstill.of(event).map(still -> frozen(node, still, event)).stream()).toList();
+    }
+
+    private static Absence frozen(int node, Standstill still, LogEvent event) {
+        Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, still.from(), false),
+            OptionalLong.of(event.first().millis()));
+        return Absence.unexplained(notice, Optional.empty()).reportedAs(CauseKind.FROZEN, event).dated(Onset.at(still.from()));
     }
 
     /** @param lostLead one of {@link #lostLeads} */
@@ -149,7 +165,7 @@ public final class Absences {
             if (terms.get(i).leader() == notice.node()) {
                 // The only voter has nobody to hand over to.
                 boolean replaced = terms.get(i + 1).leader() != notice.node();
-                return Optional.of(terms.get(i)).filter(term -> replaced && term.brokeOff());
+                return Optional.of(terms.get(i)).filter(term -> replaced && term.brokeOff() && term.last() >= notice.upSince());
             }
         }
         return Optional.empty();

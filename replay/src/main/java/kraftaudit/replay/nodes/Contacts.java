@@ -1,5 +1,6 @@
 package kraftaudit.replay.nodes;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -159,10 +160,20 @@ final class Contacts {
         return failed.last().millis() > from && failed.first().millis() < elected + SOON_MS;
     }
 
+    /** The first connections to a node that began to fail in a period. */
+    Optional<FailedCalls> firstRefusal(int node, long from, long until) {
+        return refusals(node).filter(failed -> failed.first().millis() >= from && failed.first().millis() <= until)
+            .min(Comparator.comparing(FailedCalls::first));
+    }
+
+    private Stream<FailedCalls> refusals(int node) {
+        return all.stream().filter(call -> call.caller() != node).map(Call::failed)
+            .filter(failed -> failed.peer() == node && !failed.timedOut());
+    }
+
     /** Connections to a node that began to fail right after its last sign of life. */
     Optional<FailedCalls> refusals(int node, long lastSign) {
-        return all.stream().filter(call -> call.caller() != node).map(Call::failed)
-            .filter(failed -> failed.peer() == node && !failed.timedOut() && failed.last().millis() > lastSign + WAKING_MS)
+        return refusals(node).filter(failed -> failed.last().millis() > lastSign + WAKING_MS)
             .filter(failed -> Math.abs(failed.first().millis() - lastSign) <= REPEATED_WITHIN_MS).findFirst();
     }
 }

@@ -3,9 +3,12 @@ package kraftaudit.replay.nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
@@ -14,7 +17,7 @@ import kraftaudit.replay.cluster.TextLogs;
  * A node that is down or out of reach at the end while others go on, as far as the text logs alone show it. They do not show why
  * it stays away.
  */
-public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Unanswered {
+public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Missing.Fenced, Unanswered {
     LogTime since();
 
     /** @param starting its last process, if that has neither finished starting nor ended */
@@ -23,6 +26,14 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
 
     /** It lost the lead of the quorum, and {@link Reachability#BROKEN nothing has reached it} since. */
     record FormerLeader(LogTime since) implements Missing {
+    }
+
+    /**
+     * The active controller has fenced it, and has not let it back in.
+     *
+     * @param complains whether its own log goes on, with calls to the controllers that fail
+     */
+    record Fenced(LogTime since, LogLine line, boolean complains) implements Missing {
     }
 
     /** @param log one of {@code all} */
@@ -38,7 +49,7 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
         if (log.current().filter(Missing::serves).isPresent()) {
             // A caller that has never finished starting may have a wrong address.
             return Unanswered.of(node, cluster).filter(silence -> isAnyServing(silence.callers(), cluster))
-                .map(Missing.class::cast).or(() -> formerLeader(log, cluster));
+                .map(Missing.class::cast).or(() -> fenced(log, cluster)).or(() -> formerLeader(log, cluster));
         }
         Optional<KafkaProcess> starting = log.current().filter(process -> process.ending().isEmpty());
         return log.processes().stream().filter(Missing::hasServed).reduce((earlier, later) -> later).flatMap(KafkaProcess::ending)
@@ -49,6 +60,27 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
     private static boolean isAnyServing(List<Integer> nodes, TextLogs cluster) {
         return nodes.stream().flatMap(node -> cluster.ofNode(node).stream()).flatMap(log -> log.current().stream())
             .anyMatch(Missing::hasServed);
+    }
+
+    private static Optional<Missing> fenced(NodeLog broker, TextLogs cluster) {
+        int node = broker.nodeId().orElseThrow();
+        KafkaProcess process = broker.current().orElseThrow();
+        LogTime serving = process.ready().orElse(process.first());
+        for (NodeLog controller : cluster.nodes()) {
+            Optional<LogEvent> fencing = controller.events().stream()
+                .filter(event -> event.is("BROKER_FENCED") && event.field(Field.NODE).equals(Optional.of(Integer.toString(node))))
+                .max(Comparator.comparing(LogEvent::last)).filter(event -> event.last().compareTo(serving) > 0)
+                .filter(event -> controller.current().filter(Missing::serves).isPresent())
+                .filter(event -> new Remedies(cluster, OptionalLong.empty()).isStillFenced(controller, event));
+            if (fencing.isPresent()) {
+                Contacts contacts = new Contacts(cluster);
+                boolean complains = contacts.complains(node, contacts.end());
+                // A broker that logs on without a complaint may have been unfenced by a controller whose log is not here.
+                boolean silent = broker.last().compareTo(fencing.get().last()) < 0;
+                return fencing.filter(any -> complains || silent).map(event -> new Fenced(event.last(), event.line(), complains));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<Missing> formerLeader(NodeLog log, TextLogs cluster) {

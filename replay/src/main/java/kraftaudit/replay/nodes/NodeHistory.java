@@ -68,7 +68,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
     private static boolean stoppedLater(NodeSigns copy, TextLogs logs) {
         return logs.ofNode(copy.id()).stream().flatMap(log -> log.current().flatMap(KafkaProcess::ending).stream())
             .filter(ending -> ending.kind() == Ending.Kind.STOPPED).flatMapToLong(ending -> ending.at().utc().stream())
-            .anyMatch(stop -> stop - copy.lastRecord() > Unanswered.RETRY_MS && copy.lastNote() > stop
+            .anyMatch(stop -> stop - copy.lastRecord() > NodeStates.SAME_MOMENT_MS && copy.lastNote() > stop
                 && !copy.has(Sign.SOME_DISK_CLOSED));
     }
 
@@ -93,6 +93,11 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
      */
     public Optional<Absence> failure() {
         return last.filter(absence -> !disk.isShown() && absence.isSilent());
+    }
+
+    /** Its absence at the end, if its process was killed and nothing happened to its disk. */
+    public Optional<Absence> kill() {
+        return last.filter(any -> blame().kind() == CauseKind.KILLED);
     }
 
     /** Whether its text log ends with a shutdown. */

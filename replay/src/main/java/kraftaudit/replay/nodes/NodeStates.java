@@ -18,8 +18,8 @@ import kraftaudit.replay.nodes.NodeSigns.Sign;
 public final class NodeStates {
     /** An active controller writes twice a second, and the others fetch that at once. */
     static final long SAME_MOMENT_MS = 2_500;
-    /** A broker that sends no heartbeat is fenced within its session timeout: 9 s by default, 18 s with Strimzi. */
-    private static final long SESSION_MS = 30_000;
+    /** With a margin, because a broker that outlasts this without being fenced counts as running. */
+    private static final long SESSION_MS = Absences.FENCED_WITHIN_MS + 5_000;
     /** Only voters sync the metadata log. Linux writes a broker's back after 30 seconds, every 5 seconds. */
     private static final long UNSYNCED_MS = 35_000;
 

@@ -9,10 +9,11 @@ import kraftaudit.replay.state.Origin;
  * @param at       the record that shows it
  * @param back     when it was over, in milliseconds since 1970; empty if it lasts when the log ends
  * @param newDisks whether the broker came back with none of the log directories that it had before
+ * @param upSince  when it had come back from the absence before this one; negative if there was none
  */
-public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks) {
+public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks, long upSince) {
     Notice(int node, Type type, Origin at, OptionalLong back) {
-        this(node, type, at, back, false);
+        this(node, type, at, back, false, -1);
     }
 
     /** How it shows. */
@@ -38,6 +39,11 @@ public record Notice(int node, Type type, Origin at, OptionalLong back, boolean 
     /** Whether the controller took the node's broker out of service. */
     boolean isOfFencing() {
         return type == Type.CONTROLLED_SHUTDOWN || type == Type.STALL || type == Type.FAILURE || type == Type.DOWN;
+    }
+
+    /** Whether the record was written some time after the node had gone away. */
+    boolean isLate() {
+        return type == Type.STALL || type == Type.FAILURE || type == Type.DOWN || type == Type.NEW_CONTROLLER;
     }
 
     long time() {

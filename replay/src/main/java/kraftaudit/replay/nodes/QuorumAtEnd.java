@@ -29,6 +29,7 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
     private static final int LONG_CAMPAIGN = 4;
     /** Terms that are further apart are not one struggle. */
     private static final long NEXT_TERM_MS = 5 * 60_000;
+    private static final long RESIGNS_AFTER_MS = 3_000;
 
     /**
      * The quorum-state of one copy.
@@ -81,8 +82,10 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
             shortTerms(terms));
     }
 
+    /** A leader whose followers are gone writes on until it resigns. */
     private static boolean endsWithAny(Ballot ballot, List<Ballot> others) {
-        return others.stream().anyMatch(other -> Math.abs(ballot.lastRecord() - other.lastRecord()) <= NodeStates.SAME_MOMENT_MS);
+        return others.stream().mapToLong(other -> other.lastRecord() - ballot.lastRecord())
+            .anyMatch(later -> later >= -NodeStates.SAME_MOMENT_MS && later <= NodeStates.SAME_MOMENT_MS + RESIGNS_AFTER_MS);
     }
 
     private static List<Term> shortTerms(List<Term> terms) {

@@ -1,5 +1,6 @@
 package kraftaudit.replay.nodes;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import kraftaudit.replay.cluster.TextLogs;
 /** Explains why a node was not heard although its text log shows no end of its process. */
 final class Stalls {
     static final String LOST_LEAD = "LOST_LEAD";
+    static final String STOOD_STILL = "STOOD_STILL";
 
     /** Nodes fetch the metadata log twice a second. A copy that ends this much earlier has stopped following. */
     private static final long BEHIND_MS = 5_000;
@@ -29,10 +31,10 @@ final class Stalls {
     private final TextLogs logs;
     private final Contacts contacts;
 
-    Stalls(List<Term> terms, TextLogs logs) {
+    Stalls(List<Term> terms, TextLogs logs, Contacts contacts) {
         this.terms = terms;
         this.logs = logs;
-        contacts = new Contacts(logs);
+        this.contacts = contacts;
     }
 
     /** A broker was fenced, and the same process came back. */
@@ -126,7 +128,7 @@ final class Stalls {
     private Optional<Absence> silentThroughout(Absence open, NodeLog log) {
         long fenced = open.notice().time();
         long back = open.notice().back().orElse(fenced);
-        Optional<LogEvent> stated = around(open.notice(), log, "STOOD_STILL");
+        Optional<LogEvent> stated = around(open.notice(), log, STOOD_STILL);
         boolean loggedOnWaking = log.failedCalls().stream().map(calls -> calls.first().millis())
             .anyMatch(first -> first >= fenced && first <= back + WAKING_MS);
         if (contacts.complains(open.node(), fenced) || stated.isEmpty() && !loggedOnWaking) {
@@ -135,10 +137,17 @@ final class Stalls {
         return Optional.of(stated.map(event -> open.reportedAs(CauseKind.FROZEN, event)).orElse(open.as(CauseKind.FROZEN)));
     }
 
+    /** The event of some kinds that is closest to the time for which a node was missed. */
     static Optional<LogEvent> around(Notice notice, NodeLog log, String... ids) {
         return log.events().stream().filter(event -> Stream.of(ids).anyMatch(event::is))
-            .filter(event -> event.first().millis() <= notice.time() + Absences.SLACK_MS)
-            .filter(event -> event.last().millis() >= notice.time() - Absences.SLACK_MS).findFirst();
+            .filter(event -> distance(event, notice.time()) <= Absences.SLACK_MS)
+            .min(Comparator.comparingLong(event -> distance(event, notice.time())));
+    }
+
+    /** A standstill is logged at its end. */
+    private static long distance(LogEvent event, long time) {
+        long from = Standstill.of(event).map(Standstill::from).orElse(event.first().millis());
+        return Math.max(0, Math.max(from - time, time - event.last().millis()));
     }
 
     private static Optional<LogEvent> resignation(Term term, NodeLog log) {

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
@@ -43,7 +44,7 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
         long end = logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).max().orElseThrow();
         SortedMap<Integer, Failures> calls = new TreeMap<>();
         for (NodeLog other : logs.nodes()) {
-            if (other.nodeId().isPresent() && other.last().utc().isPresent() && !failedEarlier(other, node, since)) {
+            if (other.nodeId().isPresent() && other.last().utc().isPresent() && !failedEarlier(other, own.get())) {
                 Stream.concat(refusals(node, other), spells(node, other, end))
                     .filter(failures -> failures.last().millis() - since.millis() > RETRY_MS).findFirst()
                     .ifPresent(failures -> calls.put(other.nodeId().getAsInt(), failures));
@@ -53,11 +54,19 @@ public record Unanswered(LogTime since, long missed, List<Integer> callers, LogL
             Math.max(since.millis(), first.first().millis()), List.copyOf(calls.keySet()), first.line()));
     }
 
-    /** If the calls of a node were already failing while the other still logged, the trouble is not that it fell silent. */
-    private static boolean failedEarlier(NodeLog caller, int node, LogTime since) {
-        return caller.failedCalls().stream().anyMatch(failed -> failed.peer() == node
-            && since.millis() - failed.first().millis() > Contacts.SENT_AFTER_MS
-            && failed.last().millis() - since.millis() > RETRY_MS);
+    /**
+     * If the calls of a node were already failing while the other served and logged, the trouble is not that it fell silent.
+     * Connections are also refused until a start has finished.
+     */
+    private static boolean failedEarlier(NodeLog caller, NodeLog called) {
+        int node = called.nodeId().orElseThrow();
+        LogTime since = called.last();
+        boolean justStarted = called.current().flatMap(KafkaProcess::ready)
+            .filter(ready -> since.millis() - ready.millis() < RETRY_MS).isPresent();
+        return caller.failedCalls().stream().filter(failed -> failed.timedOut() || !justStarted)
+            .anyMatch(failed -> failed.peer() == node
+                && since.millis() - failed.first().millis() > Contacts.SENT_AFTER_MS
+                && failed.last().millis() - since.millis() > RETRY_MS);
     }
 
     private static Stream<Failures> refusals(int node, NodeLog caller) {

@@ -107,9 +107,57 @@ class AbsencesTest {
     }
 
     private static CauseKind cause(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
+        return absence(type, back, process, lines).cause();
+    }
+
+    private static Absence absence(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
         Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120));
         return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting))
-            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back)).cause();
+            .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back));
+    }
+
+    /** The line {@code late} says that the process stood still for 18.7 s. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        at 91  | STALL   | 110 | UNKNOWN | 11 110 late
+        at 91  | STALL   | 110 | UNKNOWN | 11 60 late; 11 110 late; 11 150 late
+        by 100 | STALL   | 110 | UNKNOWN | 11 109 fetch
+        by 93  | STALL   | 110 | UNKNOWN | 11 93 fetch; 11 97 fetch
+        at 92  | FAILURE | 110 | UNKNOWN | 11 50 idle; 12 92 refused; 11 105 start
+        by 100 | FAILURE | 110 | UNKNOWN | 11 50 idle; 12 60 refused; 11 105 start
+        by 96  | FAILURE | 110 | UNKNOWN | 11 50 idle; 11 96 start
+        at 95  | FAILURE | 110 | UNKNOWN | 11 95 idle; 11 96 start
+        at 91  | FAILURE |     | RUNNING | 11 80 idle
+        at 92  | FAILURE |     | STOPPED | 11 80 idle; 12 92 refused
+        by 100 | FAILURE |     | STOPPED | 11 80 idle
+        """)
+    void anAbsenceIsDatedByItsFirstSign(String expected, Notice.Type type, Integer back, CopyNotes.Kafka process, String lines) {
+        Absence absence = absence(type, back == null ? OptionalLong.empty() : OptionalLong.of(at(back)), process, lines);
+        assertEquals(expected, (absence.isMissedLate() ? "by " : "at ") + (absence.from() - ZERO) / 1000);
+    }
+
+    /** Node 11 led until second 80. */
+    @ParameterizedTest
+    @CsvSource({"true, 70", "false, 90"})
+    void aLostTermIsNoPartOfAnAbsenceAfterTheNodeWasBack(boolean expected, int upSince) {
+        Absences absences = new Absences(List.of(new Term(11, 1, ZERO, at(80), OptionalLong.of(at(84)), true),
+            new Term(2, 2, at(84), at(120), OptionalLong.empty(), true)), TextLogs.NONE, Map.of());
+        Notice notice = new Notice(11, Notice.Type.FAILURE, new Origin(50, 2, at(100), false), OptionalLong.empty(), false,
+            at(upSince));
+        assertEquals(expected, absences.explain(notice).lostTerm().isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        false | 1 100 fenced
+        true  | 11 97 heartbeat; 1 100 fenced; 11 101 heartbeat
+              | 1 100 fenced; 1 110 unfenced
+              | 1 100 fenced; 11 120 idle
+        """)
+    void aBrokerThatStaysFencedIsMissing(Boolean complains, String lines) {
+        TextLogs logs = logs("1 1 ready; " + lines);
+        assertEquals(Optional.ofNullable(complains),
+            Missing.of(logs.ofNode(11).get(0), logs).map(missing -> ((Missing.Fenced) missing).complains()));
     }
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ import kraftaudit.replay.nodes.Comeback;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
+import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /**
@@ -45,18 +46,9 @@ import kraftaudit.replay.nodes.WrongAddress;
  */
 public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<LogEvent> events, Blame blame,
                          Optional<Remedy> ended, Optional<Missing> missing) {
-    /** Trouble is still going on if it was repeated this shortly before the log ends. */
-    private static final long RECENT = 60_000;
-    /** A node that has waited for the quorum this long is stuck. */
-    private static final long STUCK = 20_000;
-    private static final long MOMENT = 2_000;
-    /** Most elections succeed within three attempts. */
-    private static final int LONG_CAMPAIGN = 10;
+    private static final long LONG_RUN = Duration.ofMinutes(10).toMillis();
     /** No time zone is further behind UTC. */
     private static final long WESTERNMOST = Duration.ofHours(12).toMillis();
-    /** Why a node may be waiting for the quorum, the most telling first. */
-    private static final List<String> REASONS_TO_WAIT = List.of("DUPLICATE_BROKER", "REGISTRATION_REFUSED", "UNKNOWN_HOST",
-        "RAFT_ERROR", "NODE_UNREACHABLE", "NO_HIGH_WATERMARK");
     /** Trouble that a process survives, but that is worth knowing long after, the most serious first. */
     private static final List<String> SERIOUS = List.of("OOM_KILLED", "SERVICE_KILLED", "OUT_OF_MEMORY", "LOG_DIR_ERROR", "FAULT",
         "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "STOOD_STILL", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE",
@@ -201,13 +193,14 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         found.addAll(misdirectedStarts(node));
         found.addAll(restoredDisks(node));
         List<LogEvent> blockers = node.current().filter(process -> process.ending().isEmpty())
-            .map(process -> blockers(node, process, remedies)).orElse(List.of());
+            .map(process -> Blockers.of(node, process, remedies)).orElse(List.of());
         byKind(withoutSymptoms(blockers)).forEach(same -> found.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
         List<LogEvent> truncations = node.events().stream().filter(event -> event.is("TRUNCATED_BELOW_HIGH_WATERMARK")).toList();
         if (!truncations.isEmpty()) {
             found.add(new LogTrouble(Kind.TRUNCATED, node, List.of(), truncations));
         }
         List<LogEvent> tails = node.events().stream().filter(event -> event.is("TAIL_CUT") && !event.fields().isEmpty())
+            .filter(event -> !isOfCoordinator(event))
             .filter(event -> truncations.stream().noneMatch(loss -> isSameCut(loss, event))).toList();
         if (!tails.isEmpty()) {
             found.add(new LogTrouble(Kind.TAILS_CUT, node, List.of(), tails));
@@ -227,6 +220,12 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             found.add(new LogTrouble(Kind.VANISHED, node, vanished, List.of()));
         }
         return found;
+    }
+
+    /** Kafka's own topics are always written with acks=all. */
+    private static boolean isOfCoordinator(LogEvent event) {
+        return event.field(Field.PARTITION)
+            .filter(name -> name.matches("__(consumer_offsets|transaction_state|share_group_state)-[0-9]+")).isPresent();
     }
 
     private static boolean isSameCut(LogEvent one, LogEvent other) {
@@ -277,6 +276,13 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         LogTime failed = endings.get(endings.size() - 1).at();
         return node.processes().stream()
             .anyMatch(process -> process.first().compareTo(failed) > 0 && process.ready().isPresent());
+    }
+
+    /** The times for which the process stood still; empty unless that is what it reports, and each has a line of its own. */
+    public List<Standstill> standstills() {
+        List<Standstill> all = events.stream().filter(event -> event.is("STOOD_STILL"))
+            .flatMap(event -> Standstill.of(event).stream()).toList();
+        return all.size() == events.size() ? all : List.of();
     }
 
     /** Whether the node stands for election again and again. */
@@ -354,42 +360,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     }
 
     private static boolean ranForLong(KafkaProcess process) {
-        return process.ready().filter(ready -> process.last().millis() - ready.millis() > 10 * RECENT).isPresent();
-    }
-
-    private static List<LogEvent> blockers(NodeLog node, KafkaProcess process, Remedies remedies) {
-        long since = process.ready().orElse(process.first()).millis();
-        List<LogEvent> own = node.events().stream().filter(event -> event.last().millis() >= since).toList();
-        List<LogEvent> recent = own.stream().filter(event -> process.last().millis() - event.last().millis() <= RECENT).toList();
-        // A log directory stays offline until the next start, so its error is not repeated.
-        List<LogEvent> blockers = own.stream()
-            .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) || event.is("LOG_DIR_ERROR"))
-            .filter(event -> remedies.of(node, event).isEmpty()).toList();
-        boolean startHangs = process.startSeen() && process.ready().isEmpty()
-            && process.last().millis() - process.first().millis() > STUCK;
-        boolean noLeader = waitsForLeader(process, recent);
-        if (!blockers.isEmpty()) {
-            return blockers;
-        }
-        List<String> reasons = startHangs || noLeader ? REASONS_TO_WAIT : List.of();
-        return reasons.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
-            .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> campaign(recent));
-    }
-
-    /** The wait for a high watermark ends a moment after a leader is found. */
-    private static boolean waitsForLeader(KafkaProcess process, List<LogEvent> recent) {
-        long found = recent.stream().filter(event -> event.is("FOUND_LEADER")).mapToLong(event -> event.last().millis()).max()
-            .orElse(0);
-        return recent.stream().filter(event -> event.is("NO_HIGH_WATERMARK"))
-            .filter(event -> process.last().millis() - event.last().millis() < MOMENT && event.last().millis() - found > MOMENT)
-            .anyMatch(event -> event.last().millis() - Math.max(event.first().millis(), process.first().millis()) > STUCK);
-    }
-
-    /** Many elections in a row, after which the node has found no leader. */
-    private static List<LogEvent> campaign(List<LogEvent> recent) {
-        return recent.stream().filter(event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN)
-            .filter(event -> recent.stream().filter(found -> found.is("FOUND_LEADER"))
-                .allMatch(found -> found.last().compareTo(event.last()) < 0)).toList();
+        return process.ready().filter(ready -> process.last().millis() - ready.millis() > LONG_RUN).isPresent();
     }
 
     private static boolean isSerious(LogEvent event) {

@@ -26,8 +26,8 @@ import kraftaudit.replay.cluster.TextLogs;
 public final class LogWords {
     private static final int MOST_FILES = 4;
     /** For trouble that {@link LogTrouble#mayBeForged}. */
-    public static final String MAY_BE_FORGED = "A client could have forged this line with a crafted group id, since it appears "
-        + "among a coordinator's lines. Check that it is real before you act on it.";
+    public static final String MAY_BE_FORGED = "A client could have forged this line by putting it into a consumer group's "
+        + "name. Check that it is real before you act on it.";
     /** The next step for an error that the catalogue does not know. */
     public static final String READ_THE_ENTRY = "Read that entry, with its stack trace and the lines before it.";
     private static final Pattern HOLE = Pattern.compile("\\{([a-z_]+)\\}");
@@ -65,13 +65,18 @@ public final class LogWords {
     public static String event(LogEvent event) {
         Optional<String> reason = reason(event);
         if (event.message().isPresent()) {
-            return filled(event.message().get(), event)
+            return message(event)
                 + reason.filter(any -> !event.reason().equals(event.message())).map(words -> ": " + words).orElse("");
         }
         if (event.reason().isPresent()) {
             return reason.orElseThrow() + (event.logger().isEmpty() ? "" : ", in " + event.logger());
         }
         return "not recognised: " + unknown(event);
+    }
+
+    /** What the text of an entry says, without its exception. The catalogue has to know it. */
+    static String message(LogEvent event) {
+        return filled(event.message().orElseThrow(), event);
     }
 
     static String unknown(LogEvent event) {
@@ -87,13 +92,23 @@ public final class LogWords {
         return event.reason().isPresent() || general ? reason(event).orElseThrow() : event(event);
     }
 
-    private static Optional<String> reason(LogEvent event) {
+    /** Whether {@link #cause} is the name and the message of an exception. */
+    static boolean isToldByException(LogEvent event) {
+        return event.exception().isPresent()
+            && event.reason().map(known -> hasNoWords(known, event)).orElse(event.is("START_FAILED"));
+    }
+
+    private static boolean hasNoWords(KnownMessage reason, LogEvent event) {
+        return reason.says().isEmpty() || event.is("OUT_OF_MEMORY");
+    }
+
+    static Optional<String> reason(LogEvent event) {
         Optional<String> exception = event.exception().map(root -> root.type() + message(root));
         if (event.reason().isEmpty()) {
             return exception;
         }
         KnownMessage known = event.reason().get();
-        if (known.says().isEmpty() || event.is("OUT_OF_MEMORY")) {
+        if (hasNoWords(known, event)) {
             return exception.or(() -> Optional.of(known.id()));
         }
         return Optional.of(filled(known, event));
@@ -161,7 +176,7 @@ public final class LogWords {
             : cause(stated) + "; before that: " + cause(before);
     }
 
-    static String withType(LogEvent event) {
+    private static String withType(LogEvent event) {
         String cause = cause(event);
         return cause + event.exception().map(RootException::type).filter(type -> !cause.contains(type))
             .map(type -> " (" + type + ")").orElse("");

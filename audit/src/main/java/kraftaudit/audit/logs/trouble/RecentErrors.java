@@ -50,11 +50,16 @@ final class RecentErrors {
     /** Known errors that still stand, by kind, the most frequent first. */
     List<List<LogEvent>> ongoing(NodeLog node, Remedies remedies) {
         List<LogEvent> candidates = events.stream().filter(event -> end - event.last().millis() <= LONGEST_SILENCE)
+            .filter(event -> !isStaleAboutPeer(event) || remedies.isStillFenced(node, event))
             .filter(event -> event.known().isPresent() && event.role() == Role.TROUBLE || REFUSALS.contains(event.kind()))
             .filter(event -> !SINGLE.contains(event.kind()) && remedies.of(node, event).isEmpty()).toList();
         return LogTrouble.byKind(candidates).stream()
             .filter(same -> goesOn(same) || remedies.isStillFenced(node, same.get(same.size() - 1)))
             .sorted(Comparator.comparingLong(RecentErrors::count).reversed()).toList();
+    }
+
+    private boolean isStaleAboutPeer(LogEvent event) {
+        return LogTrouble.isAboutPeers(event) && end - event.last().millis() > LONGEST_SILENCE_OF_PEERS;
     }
 
     private boolean goesOn(List<LogEvent> same) {
@@ -67,8 +72,7 @@ final class RecentErrors {
             return false;
         }
         long interval = (last - same.get(0).first().millis()) / (count - 1);
-        long longest = LogTrouble.isAboutPeers(same.get(0)) ? LONGEST_SILENCE_OF_PEERS : LONGEST_SILENCE;
-        return end - last <= Math.max(SHORTEST_SILENCE, Math.min(longest, MISSED_REPEATS * interval));
+        return end - last <= Math.max(SHORTEST_SILENCE, MISSED_REPEATS * interval);
     }
 
     private static long count(List<LogEvent> same) {

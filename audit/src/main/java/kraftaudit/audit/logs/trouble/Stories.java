@@ -7,13 +7,13 @@ import static kraftaudit.audit.logs.trouble.LogWords.isOfLogDirectory;
 import static kraftaudit.audit.logs.trouble.LogWords.time;
 import static kraftaudit.audit.logs.trouble.LogWords.times;
 import static kraftaudit.audit.logs.trouble.LogWords.why;
-import static kraftaudit.audit.logs.trouble.LogWords.withType;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.English;
 import kraftaudit.audit.words.Names;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
@@ -21,6 +21,7 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Missing;
+import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.nodes.Unanswered;
 
 /** Tells the trouble that text logs show. */
@@ -28,6 +29,7 @@ public final class Stories {
     /** A longer message of an exception goes below the headline. */
     private static final int LONGEST_IN_HEADLINE = 100;
     private static final long WENT_ON_MS = 5_000;
+    private static final int MOST_LISTED = 3;
 
     private Stories() {
     }
@@ -43,9 +45,13 @@ public final class Stories {
             return missing(trouble.missing().get(), node);
         }
         if (trouble.isRestoredDisk()) {
-            return Tale.of(node + " came back with an older copy of the disk", "it had shut down completely"
-                + at(trouble.endings().get(0).at()) + ", but its next start found no sign of that (" + events.get(0).line() + ")",
-                "moving the data without its hidden files would leave the same traces");
+            return Tale.of(node + " came back with an older copy of the disk", "it had shut down cleanly"
+                + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
+                + events.get(0).line() + ")",
+                "that also happens if the data is moved without its hidden files");
+        }
+        if (!trouble.standstills().isEmpty()) {
+            return froze(trouble.standstills(), node);
         }
         return switch (trouble.kind()) {
             case DOWN -> failures(trouble, node);
@@ -60,28 +66,39 @@ public final class Stories {
         };
     }
 
+    private static Tale froze(List<Standstill> all, String node) {
+        List<String> each = all.stream().limit(MOST_LISTED)
+            .map(still -> "for " + TimeWords.lasted(still.millis()) + " at " + TimeWords.second(still.from())).toList();
+        if (all.size() == 1) {
+            return Tale.of(node + " froze " + each.get(0));
+        }
+        return Tale.of(node + " froze " + times(all.size()),
+            (all.size() > MOST_LISTED ? "at first it" : "it") + " stood still " + English.and(each));
+    }
+
     private static Tale blocked(LogTrouble trouble, String node) {
         if (trouble.isCampaign()) {
             return Tale.of(node + " has no quorum leader at the end of its log", "it stood for election and got no majority");
         }
         LogEvent first = trouble.events().get(0);
         if (first.is("LOG_DIR_ERROR") && first.reason().isEmpty()) {
-            return Tale.of(node + " has taken a log directory offline after an I/O error", "it reported an " + event(first));
+            return Tale.of(node + " has taken a log directory offline after an I/O error",
+                "it reported an " + LogWords.message(first));
         }
         return Tale.of(node + " has an unresolved problem: " + cause(first));
     }
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
         LogEvent first = events.get(0);
-        return Tale.of("messages sent with acks=1 may be lost: " + node + " truncated "
-            + first.field(Field.PARTITION).orElse("a partition") + at(first.first()), "it " + event(first))
+        return Tale.of(node + " truncated " + first.field(Field.PARTITION).orElse("a partition") + at(first.first())
+            + ", so messages sent with acks=1 may be lost", "it " + event(first))
             .thenIf(events.size() > 1, "it logged " + English.count(events.size() - 1L, "more truncation"));
     }
 
     private static Tale truncated(List<LogEvent> events, String node) {
         List<String> partitions = events.stream().flatMap(event -> event.field(Field.PARTITION).stream()).distinct().toList();
         boolean single = partitions.size() == 1;
-        return Tale.of(node + " dropped committed messages of "
+        return Tale.of(node + " dropped committed messages from "
             + (single ? partitions.get(0) : English.count(partitions.size(), "partition")),
             "it truncated " + (single ? "that log" : "those logs") + " below the high watermark"
                 + (single || !events.get(0).first().isKnown() ? "" : ", beginning") + at(events.get(0).first()));
@@ -92,23 +109,36 @@ public final class Stories {
         if (latest.is("BROKER_FENCED")) {
             return Tale.of(node + " " + event(latest), "that was" + at(latest.last()) + ", and the broker is still fenced");
         }
-        return Tale.of(node + " keeps reporting a problem: " + event(LogTrouble.longest(events))).then(repeats(events));
+        return reporting(node + " keeps reporting a problem", events).then(repeats(events));
+    }
+
+    /** The headline has the cause if the catalogue knows it, and otherwise leaves the exception to the next sentence. */
+    private static Tale reporting(String who, List<LogEvent> events) {
+        LogEvent event = LogTrouble.longest(events);
+        if (event.message().isEmpty() || event.reason().equals(event.message())) {
+            return Tale.of(who + ": " + event(event));
+        }
+        if (event.reason().isPresent()) {
+            return Tale.of(who + ": " + cause(event), "this was the result: " + LogWords.message(event));
+        }
+        return Tale.of(who + ": " + LogWords.message(event))
+            .then(LogWords.reason(event).map(exception -> "the exception was " + exception));
     }
 
     private static Tale unrecognized(List<LogEvent> events, String node) {
-        return Tale.of(node + " logged an error that kraft-audit does not know: " + LogWords.unknown(events.get(0)))
+        return Tale.of(node + " logged an error that kraft-audit does not know", "it was " + LogWords.unknown(events.get(0)))
             .then(repeats(events.subList(0, 1)))
             .thenIf(events.size() > 1, "it also logged " + English.count(events.size() - 1L, "other unknown error"));
     }
 
     private static Tale survived(LogTrouble trouble, String who) {
         List<LogEvent> events = trouble.events();
-        return Tale.of(who + " reported a problem" + at(events.get(0).first()) + ": " + event(LogTrouble.longest(events)))
+        return reporting(who + " reported a problem" + at(events.get(0).first()), events)
             .then(repeats(events).filter(any -> count(events) > 1)).then(outcome(trouble));
     }
 
     private static Optional<String> outcome(LogTrouble survived) {
-        return survived.ended().map(remedy -> "that ended when " + switch (remedy) {
+        return survived.ended().map(remedy -> "the errors stopped when " + switch (remedy) {
             case PEER_STARTED -> "another node was restarted";
             case BROKER_UNFENCED -> "a broker was unfenced";
             case NEW_LEADER -> "the quorum had a new leader";
@@ -127,20 +157,25 @@ public final class Stories {
     private static Tale vanished(LogTrouble trouble, String node) {
         int count = trouble.endings().size();
         String time = time(last(trouble.endings()).at());
-        return Tale.of(node + (count == 1 ? " ended without logging why, after "
-            : " ended " + times(count) + " without logging why, most recently after ") + time,
-            trouble.blame().kind() == CauseKind.POWER_LOSS ? "its next start found writes missing, as after a power loss"
-                : "a kill or a power loss leaves no line");
+        boolean lostPower = trouble.blame().kind() == CauseKind.POWER_LOSS;
+        String how = lostPower && count == 1 ? " lost power" : " was killed or lost power";
+        return Tale.of(node + how + (count == 1 ? "" : " " + times(count)),
+            (count == 1 ? "it" : "the last time, it") + " ended without logging why, after " + time)
+            .thenIf(lostPower, "its next start found writes missing");
     }
 
     private static Tale missing(Missing missing, String node) {
         if (missing instanceof Unanswered silence) {
             return unanswered(silence, node, ids -> Names.nodes("node", ids));
         }
+        if (missing instanceof Missing.Fenced fenced) {
+            return Tale.of(node + (fenced.complains() ? " is running, but its calls to the controllers fail"
+                : " is down or frozen"), "it has been fenced since " + time(fenced.since()) + " (" + fenced.line() + ")");
+        }
         if (missing instanceof Missing.ShutDown down) {
             return Tale.of(node + " was shut down" + at(down.since()) + down.starting()
                 .map(process -> ", and its log ends during the start at " + time(process.first(), down.since()))
-                .orElse(", and its log shows no successful start since"), "other nodes went on running");
+                .orElse(", and its log shows no successful start since then"), "other nodes went on running");
         }
         return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while the calls to it timed out",
             "nothing shows that the other nodes can reach it again");
@@ -148,7 +183,7 @@ public final class Stories {
 
     /** @param names says what to call the callers */
     public static Tale unanswered(Unanswered silence, String node, Function<List<Integer>, String> names) {
-        return Tale.of(node + " is down or cut off", "its text log ends at " + time(silence.since())
+        return Tale.of(node + " is down, frozen or cut off", "its text log ends at " + time(silence.since())
             + " without a shutdown, and " + names.apply(silence.callers()) + " cannot reach it");
     }
 
@@ -161,7 +196,7 @@ public final class Stories {
             return failure(node + " " + verb + at(latest.at()), latest, "");
         }
         if (first.kind() == Ending.Kind.HALTED && latest.kind() == Ending.Kind.FAILED_START) {
-            return Tale.of(node + " halted" + at(first.at()) + ": " + withType(first.cause().orElseThrow()),
+            return Tale.of(node + " halted" + at(first.at()) + ": " + cause(first.cause().orElseThrow()),
                 laterStarts(endings));
         }
         String kind = trouble.cause().orElseThrow().kind();
@@ -182,7 +217,7 @@ public final class Stories {
     /** What became of the starts after a halt. */
     private static String laterStarts(List<Ending> endings) {
         boolean once = endings.size() == 2;
-        String starts = once ? "the next start" : English.count(endings.size() - 1L, "later start");
+        String starts = once ? "the next start" : "the next " + (endings.size() - 1) + " starts";
         String error = why(last(endings));
         if (error.equals(why(endings.get(0)))) {
             return starts + " failed the same way";
@@ -195,13 +230,16 @@ public final class Stories {
         Optional<LogEvent> before = ending.before().filter(event -> !isOfLogDirectory(event));
         LogEvent stated = ending.stated().orElseThrow();
         if (before.isPresent()) {
-            return Tale.of(what + " after this error: " + cause(before.get()), "in the end it exited: " + cause(stated));
+            return Tale.of(what + " after this error: " + cause(before.get()), "it then exited with a second error: " + cause(stated));
         }
         Optional<RootException> wordy = stated.exception().filter(root -> root.message().length() > LONGEST_IN_HEADLINE);
         if (wordy.isPresent() && ending.before().isEmpty() && stated.is("FATAL_FAULT") && stated.reason().isEmpty()) {
             return Tale.of(what + withError + ": " + wordy.get().type(), "it logged a " + why(ending));
         }
-        return Tale.of(what + withError + ": " + why(ending));
+        if (ending.before().isPresent()) {
+            return Tale.of(what + withError + ": " + cause(ending.before().get()), "as a result, " + cause(stated));
+        }
+        return Tale.of(what + (LogWords.isToldByException(stated) ? " with " : withError + ": ") + cause(stated));
     }
 
     private static long count(List<LogEvent> events) {

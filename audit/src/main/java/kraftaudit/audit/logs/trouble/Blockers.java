@@ -1,0 +1,60 @@
+package kraftaudit.audit.logs.trouble;
+
+import java.util.List;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.nodes.Remedies;
+
+/** Finds the errors that keep a running process from working when its log ends. */
+final class Blockers {
+    /** Trouble is still going on if it was repeated this shortly before the log ends. */
+    private static final long RECENT = 60_000;
+    /** A node that has waited for the quorum this long is stuck. */
+    private static final long STUCK = 20_000;
+    private static final long MOMENT = 2_000;
+    /** Most elections succeed within three attempts. */
+    private static final int LONG_CAMPAIGN = 10;
+    /** Why a node may be waiting for the quorum, the most telling first. */
+    private static final List<String> REASONS_TO_WAIT = List.of("DUPLICATE_BROKER", "REGISTRATION_REFUSED", "UNKNOWN_HOST",
+        "RAFT_ERROR", "NODE_UNREACHABLE", "NO_HIGH_WATERMARK");
+
+    private Blockers() {
+    }
+
+    static List<LogEvent> of(NodeLog node, KafkaProcess process, Remedies remedies) {
+        long since = process.ready().orElse(process.first()).millis();
+        List<LogEvent> own = node.events().stream().filter(event -> event.last().millis() >= since).toList();
+        List<LogEvent> recent = own.stream().filter(event -> process.last().millis() - event.last().millis() <= RECENT).toList();
+        // A log directory stays offline until the next start, so its error is not repeated.
+        List<LogEvent> blockers = own.stream()
+            .filter(event -> event.role() == Role.BLOCKER && recent.contains(event) || event.is("LOG_DIR_ERROR"))
+            .filter(event -> remedies.of(node, event).isEmpty()).toList();
+        boolean startHangs = process.startSeen() && process.ready().isEmpty()
+            && process.last().millis() - process.first().millis() > STUCK;
+        boolean noLeader = waitsForLeader(process, recent);
+        if (!blockers.isEmpty()) {
+            return blockers;
+        }
+        List<String> reasons = startHangs || noLeader ? REASONS_TO_WAIT : List.of();
+        return reasons.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
+            .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> campaign(recent));
+    }
+
+    /** The wait for a high watermark ends a moment after a leader is found. */
+    private static boolean waitsForLeader(KafkaProcess process, List<LogEvent> recent) {
+        long found = recent.stream().filter(event -> event.is("FOUND_LEADER")).mapToLong(event -> event.last().millis()).max()
+            .orElse(0);
+        return recent.stream().filter(event -> event.is("NO_HIGH_WATERMARK"))
+            .filter(event -> process.last().millis() - event.last().millis() < MOMENT && event.last().millis() - found > MOMENT)
+            .anyMatch(event -> event.last().millis() - Math.max(event.first().millis(), process.first().millis()) > STUCK);
+    }
+
+    /** Many elections in a row, after which the node has found no leader. */
+    private static List<LogEvent> campaign(List<LogEvent> recent) {
+        return recent.stream().filter(event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN)
+            .filter(event -> recent.stream().filter(found -> found.is("FOUND_LEADER"))
+                .allMatch(found -> found.last().compareTo(event.last()) < 0)).toList();
+    }
+}

@@ -1,0 +1,46 @@
+package kraftaudit.audit.logs.trouble;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.LogEvent;
+
+/** Decides which repeated errors are to be expected while some nodes are away. */
+public record Symptoms(Set<Integer> away) {
+    /** Errors that no outage of another node brings about. */
+    private static final Set<String> UNRELATED = Set.of("CLIENT_LOGIN_FAILED", "DENIED", "OLD_CLIENT", "WRONG_PROTOCOL",
+        "TIERING_FAILED", "NO_TOPIC_ID", "THREAD_COUNT_REFUSED");
+
+    public Symptoms {
+        away = Set.copyOf(away);
+    }
+
+    /** For the nodes that the text logs alone show to be down or missing. */
+    public static Symptoms of(List<LogTrouble> troubles) {
+        return new Symptoms(troubles.stream()
+            .filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN || trouble.missing().isPresent())
+            .flatMap(trouble -> trouble.node().nodeId().stream().boxed()).collect(Collectors.toSet()));
+    }
+
+    /** Whether some outage could bring it about. */
+    public static boolean canBe(LogTrouble trouble) {
+        return trouble.kind() == LogTrouble.Kind.ONGOING && !trouble.events().isEmpty()
+            && !UNRELATED.contains(trouble.events().get(0).kind());
+    }
+
+    /** An error about a certain node only follows if that node is away, or the one that logs it. */
+    public boolean include(LogTrouble trouble) {
+        if (away.isEmpty() || !canBe(trouble)) {
+            return false;
+        }
+        boolean ofNodeThatIsAway = trouble.node().nodeId().stream().anyMatch(away::contains);
+        return ofNodeThatIsAway || trouble.events().stream().allMatch(this::isAboutNobodyElse);
+    }
+
+    /** Kafka gives negative ids to the addresses from which it bootstraps. */
+    private boolean isAboutNobodyElse(LogEvent event) {
+        return event.field(Field.NODE).filter(id -> LogTrouble.isAboutPeers(event) && !id.startsWith("-")).stream()
+            .allMatch(peer -> away.stream().map(String::valueOf).anyMatch(peer::equals));
+    }
+}

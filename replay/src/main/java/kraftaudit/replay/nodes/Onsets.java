@@ -1,0 +1,63 @@
+package kraftaudit.replay.nodes;
+
+import java.util.Map;
+import java.util.Optional;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.NodeLog;
+
+/** Dates an absence whose cause is known. The metadata log only shows when the node was missed, or when it came back. */
+final class Onsets {
+    private final Contacts contacts;
+    private final Map<Integer, Sighting> sightings;
+
+    /** @param sightings by node id */
+    Onsets(Contacts contacts, Map<Integer, Sighting> sightings) {
+        this.contacts = contacts;
+        this.sightings = sightings;
+    }
+
+    /** @param log the text log that shows its cause */
+    Absence date(Absence absence, NodeLog log) {
+        Optional<Onset> onset = switch (absence.cause()) {
+            case KILLED, POWER_LOSS -> Optional.of(ofEnd(absence, log));
+            case FROZEN -> ofFreeze(absence, log);
+            case CUT_OFF, SLOW_NETWORK -> absence.calls().map(calls -> Onset.by(calls.first().millis()))
+                .filter(first -> isInLastSession(first.time(), absence));
+            default -> Optional.empty();
+        };
+        return onset.map(absence::dated).orElse(absence);
+    }
+
+    private Optional<Onset> ofFreeze(Absence absence, NodeLog log) {
+        if (!absence.lasts()) {
+            return absence.standstill().map(still -> Onset.at(still.from()));
+        }
+        return Optional.of(Onset.at(lastSign(absence, log))).filter(last -> isInLastSession(last.time(), absence));
+    }
+
+    private Onset ofEnd(Absence absence, NodeLog log) {
+        long alive = absence.ending().map(ending -> ending.at().millis()).orElseGet(() -> lastSign(absence, log));
+        long gone = log.processes().stream().mapToLong(process -> process.first().millis()).filter(start -> start > alive)
+            .reduce(absence.notice().time(), Math::min);
+        Optional<FailedCalls> refused = contacts.firstRefusal(absence.node(), alive, gone)
+            .filter(calls -> isInLastSession(calls.first().millis(), absence));
+        if (refused.isEmpty()) {
+            return gone - alive <= NodeStates.SAME_MOMENT_MS ? Onset.at(alive) : Onset.by(gone);
+        }
+        long time = refused.get().first().millis();
+        // Followers always have a fetch open, so they lose their connection at once.
+        boolean atOnce = refused.get().purpose() == FailedCalls.Purpose.REPLICATION || time - alive <= NodeStates.SAME_MOMENT_MS;
+        return new Onset(time, atOnce);
+    }
+
+    /** The end of the files of a node that has not come back. */
+    private long lastSign(Absence absence, NodeLog log) {
+        Sighting seen = sightings.get(absence.node());
+        return seen == null ? log.last().millis() : Math.max(seen.time(), log.last().millis());
+    }
+
+    /** A broker that had failed any earlier would have been fenced earlier. Nobody fences a controller. */
+    private static boolean isInLastSession(long time, Absence absence) {
+        return !absence.notice().isOfFencing() || absence.notice().time() - time <= Absences.FENCED_WITHIN_MS;
+    }
+}
