@@ -57,6 +57,9 @@ public final class LogsText {
         if (!unread.isEmpty()) {
             page.line(0, 2, "Not examined: " + String.join("; ", unread) + ".");
         }
+        if (logs.trouble().stream().noneMatch(LogTrouble::lasts)) {
+            openQuestions(page, logs);
+        }
         boolean severalClusters = logs.nodes().stream().flatMap(node -> node.log().clusterId().stream()).distinct().count() > 1;
         for (ChosenLogs.Node node : logs.nodes()) {
             node(page, node, details, logs.filtered(), severalClusters);
@@ -80,7 +83,6 @@ public final class LogsText {
             String part = LogWords.unread(logs.files()).isEmpty() ? "" : "what could be read of ";
             page.line(0, 0, "No fatal error or failed start in " + (logs.filtered() ? "the chosen part of " : part)
                 + "these logs." + (errors == 0 ? "" : " Their warnings and other errors are listed below."));
-            openQuestions(page, logs);
             return;
         }
         LogTrouble first = logs.trouble().get(0);
@@ -111,17 +113,13 @@ public final class LogsText {
             page.blank().line(0, 2, "The repeated errors of " + Names.nodes("node", affected) + " below are to be expected "
                 + "while a node is missing.");
         }
-        if (logs.trouble().stream().noneMatch(LogTrouble::lasts)) {
-            page.blank();
-            openQuestions(page, logs);
-        }
     }
 
     /** What a screen without lasting trouble does not cover. */
     private static void openQuestions(Page page, ChosenLogs logs) {
         notBack(logs).forEach(sentence -> page.line(0, 2, sentence));
         if (logs.nodes().stream().anyMatch(node -> node.log().nodeId().isPresent())) {
-            page.line(0, 2, "Text logs alone do not show whether the cluster is healthy now. To find out, run "
+            page.blank().line(0, 2, "Text logs alone do not show whether the cluster is healthy now. To find out, run "
                 + "`kraft-audit audit` on archives from `kraft-audit collect`.");
         }
     }

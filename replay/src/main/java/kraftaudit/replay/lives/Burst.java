@@ -58,6 +58,11 @@ final class Burst {
             return new Key(message, reason, "", "", -1);
         }
 
+        /** The longest silence between two repeats, in milliseconds. */
+        long gap() {
+            return message.equals(Standstills.ID) ? Standstills.WAKING_MS : GAP;
+        }
+
         /** Without the values of fields. */
         Key kind() {
             return new Key(message, reason, logger, exception, 0);
@@ -141,8 +146,7 @@ final class Burst {
 
     /** Whether a repeat at this time belongs to it. Threads log slightly out of order. */
     boolean reaches(Stamp stamp) {
-        long gap = is(Standstills.ID) ? Standstills.WAKING_MS : GAP;
-        return Math.abs(stamp.written() - last.written()) <= (isEssential() ? 0 : gap);
+        return Math.abs(stamp.written() - last.written()) <= (isEssential() ? 0 : key.gap());
     }
 
     /** Whether it marks a step in the life of its process, so that its own time matters. */

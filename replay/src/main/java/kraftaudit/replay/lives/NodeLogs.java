@@ -93,14 +93,15 @@ public final class NodeLogs {
             }
         }
         List<LogEvent> events = new ArrayList<>();
-        for (List<LogEvent> same : byKey.values()) {
+        for (Map.Entry<Burst.Key, List<LogEvent>> ofKey : byKey.entrySet()) {
+            List<LogEvent> same = ofKey.getValue();
             Role role = same.get(0).role();
             boolean single = role == Role.LIFE || role.isFatal();
             // A process needs its own repeats, because they may explain its end.
             Overlaps.merge(same, 0).stream().filter(event -> !event.is(Life.GC_PAUSE))
                 .forEach(event -> marks.add(new Mark.Event(event)));
             if (role != Role.LIFE) {
-                events.addAll(Overlaps.merge(same, single ? 0 : Burst.GAP));
+                events.addAll(Overlaps.merge(same, single ? 0 : ofKey.getKey().gap()));
             }
         }
         marks.sort(order);

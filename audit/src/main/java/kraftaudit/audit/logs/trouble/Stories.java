@@ -230,7 +230,8 @@ public final class Stories {
         Optional<LogEvent> before = ending.before().filter(event -> !isOfLogDirectory(event));
         LogEvent stated = ending.stated().orElseThrow();
         if (before.isPresent()) {
-            return Tale.of(what + " after this error: " + cause(before.get()), "it then exited with a second error: " + cause(stated));
+            return Tale.of(what + " after this error: " + cause(before.get()),
+                "it then exited with a second error: " + cause(stated));
         }
         Optional<RootException> wordy = stated.exception().filter(root -> root.message().length() > LONGEST_IN_HEADLINE);
         if (wordy.isPresent() && ending.before().isEmpty() && stated.is("FATAL_FAULT") && stated.reason().isEmpty()) {
