@@ -2,12 +2,12 @@ package kraftaudit.reader.text;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import kraftaudit.reader.threads.Relay;
 
 /** Reads the entries of one text log. No line stops it, and its memory does not grow with the log. */
 public final class EntryReader {
@@ -15,12 +15,22 @@ public final class EntryReader {
     public static final int LONGEST_LINE = Lines.LONGEST;
     /** Writers whose entries can be open at the same time. */
     private static final int MOST_WRITERS = 64;
-    private static final int LINES_AT_A_TIME = 64;
+    /** Characters that are read before their entries go to the listener. */
+    private static final int FULL_LOAD = 1 << 17;
+    /** What an entry adds to a load besides its text. */
+    private static final int ENTRY_WEIGHT = 200;
 
-    private final List<Entry> finished = new ArrayList<>();
+    private final Peeked in;
+    private final int fullLoad;
     /** Empty as long as all lines are plain. */
     private final Map<Writer, Stream> streams = new LinkedHashMap<>();
     private Stream current = new Stream(Writer.PLAIN);
+    /** Null until the form of the file is known. */
+    private Step step;
+    private List<Entry> load;
+    private long weight;
+    private boolean newestFirst;
+    private Optional<IOException> failure = Optional.empty();
     private long number;
     private long highestNumber;
     private long notUnderstood;
@@ -28,7 +38,14 @@ public final class EntryReader {
     /** The characters that a client's id can still have after a coordinator's entry in a file without named writers. */
     private int clientText;
 
-    private EntryReader() {
+    private EntryReader(InputStream in, int fullLoad) {
+        this.in = new Peeked(in, Export.SAMPLE);
+        this.fullLoad = fullLoad;
+    }
+
+    private interface Step {
+        /** False at the end. */
+        boolean readLine() throws IOException;
     }
 
     /**
@@ -42,59 +59,76 @@ public final class EntryReader {
     public record Tally(long lines, long notUnderstood, long shortened, Optional<IOException> failure, boolean newestFirst) {
     }
 
-    /** Passes each entry to the listener. The entries of one writer come in the order in which it wrote them. */
+    /**
+     * Passes each entry to the listener. The entries of one writer come in the order in which it wrote them. In a long log, two
+     * threads take turns to call the listener.
+     */
     public static Tally read(InputStream in, Consumer<Entry> listener) {
-        EntryReader reader = new EntryReader();
-        Optional<IOException> failure = Optional.empty();
-        boolean newestFirst = false;
+        return read(in, listener, FULL_LOAD);
+    }
+
+    static Tally read(InputStream in, Consumer<Entry> listener, int fullLoad) {
+        EntryReader reader = new EntryReader(in, fullLoad);
+        Relay.run(reader::fill, listener);
+        long lines = Math.max(reader.number, reader.highestNumber);
+        return new Tally(lines, Math.min(lines, reader.notUnderstood), reader.shortened, reader.failure, reader.newestFirst);
+    }
+
+    /** False at the end. */
+    private boolean fill(List<Entry> empty) {
+        load = empty;
+        weight = 0;
         try {
-            Peeked whole = new Peeked(in, Export.SAMPLE);
-            Optional<Export> export = Export.of(whole.beginning());
-            if (export.isPresent()) {
-                newestFirst = export.get().isNewestFirst();
-                reader.readAll(export.get().open(whole), listener);
-            } else {
-                Lines lines = new Lines(whole);
-                while (reader.readSome(lines)) {
-                    reader.deliver(listener);
+            step = step == null ? open() : step;
+            while (step.readLine()) {
+                if (weight >= fullLoad) {
+                    return true;
                 }
             }
         } catch (IOException unreadable) {
             failure = Optional.of(unreadable);
         }
-        reader.streams.values().forEach(Stream::end);
-        reader.current.end();
-        reader.deliver(listener);
-        long lines = Math.max(reader.number, reader.highestNumber);
-        return new Tally(lines, Math.min(lines, reader.notUnderstood), reader.shortened, failure, newestFirst);
+        streams.values().forEach(Stream::end);
+        current.end();
+        return false;
     }
 
-    private void readAll(Line.Source lines, Consumer<Entry> listener) throws IOException {
-        for (Line line = lines.next(); line != null; line = lines.next()) {
-            number = line.number();
-            highestNumber = Math.max(highestNumber, number);
-            line.wrapped().lines().forEach(one -> accept(one, one.text().length()));
-            deliver(listener);
+    private Step open() throws IOException {
+        Optional<Export> export = Export.of(in.beginning());
+        if (export.isEmpty()) {
+            Lines lines = new Lines(in);
+            return () -> readPlain(lines);
         }
+        newestFirst = export.get().isNewestFirst();
+        Line.Source lines = export.get().open(in);
+        return () -> readExported(lines);
     }
 
-    /** False at the end. Reading and listening take turns, which keeps each loop small enough to be compiled quickly. */
-    private boolean readSome(Lines lines) throws IOException {
-        for (int i = 0; i < LINES_AT_A_TIME; i++) {
-            String line = lines.next();
-            if (line == null) {
-                return false;
-            }
-            number = lines.number();
-            shortened = lines.shortened();
-            Wrapped wrapped = Wrapped.of(line);
-            if (wrapped.writer().host().isEmpty()) {
-                accept(wrapped, line.length());
-            } else {
-                acceptOfSyslog(wrapped.lines(), line.length());
-            }
-            acceptIndented(lines);
+    private boolean readExported(Line.Source lines) throws IOException {
+        Line line = lines.next();
+        if (line == null) {
+            return false;
         }
+        number = line.number();
+        highestNumber = Math.max(highestNumber, number);
+        line.wrapped().lines().forEach(one -> accept(one, one.text().length()));
+        return true;
+    }
+
+    private boolean readPlain(Lines lines) throws IOException {
+        String line = lines.next();
+        if (line == null) {
+            return false;
+        }
+        number = lines.number();
+        shortened = lines.shortened();
+        Wrapped wrapped = Wrapped.of(line);
+        if (wrapped.writer().host().isEmpty()) {
+            accept(wrapped, line.length());
+        } else {
+            acceptOfSyslog(wrapped.lines(), line.length());
+        }
+        acceptIndented(lines);
         return true;
     }
 
@@ -102,22 +136,19 @@ public final class EntryReader {
         lines.forEach(one -> accept(one, length / lines.size()));
     }
 
-    private void deliver(Consumer<Entry> listener) {
-        finished.forEach(listener);
-        finished.clear();
-    }
-
     private void acceptIndented(Lines lines) {
         boolean continuable = current.writer == Writer.PLAIN && current.open != null && !current.open.isInClientText();
         String indented = continuable ? lines.indented() : null;
         if (indented != null) {
             current.open.addIndented(indented);
+            weight += indented.length();
             number = lines.number();
         }
     }
 
     /** @param length that of the line in the file */
     private void accept(Wrapped line, int length) {
+        weight += length;
         Wrapped wrapped = line;
         if (clientText > 0) {
             // The checks for forged lines follow one writer, so a client must not be able to pose as another.
@@ -222,7 +253,8 @@ public final class EntryReader {
 
         private void close() {
             if (open != null) {
-                finished.add(open.close());
+                load.add(open.close());
+                weight += ENTRY_WEIGHT;
                 open = null;
             }
         }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,28 +23,37 @@ public final class Catalogue {
     private static final Catalogue BUILT_IN = load();
 
     private final List<Listing> listings;
-    private final List<Listing> exceptions;
+    /** What the messages of exceptions contain, in the order of the catalogue. */
+    private final List<Candidate> thrown = new ArrayList<>();
+    /** The index of the first listing that names each type of exception. */
+    private final Map<String, Integer> byType = new HashMap<>();
     private final Set<String> aboutRequests;
     private final List<List<Candidate>> byStart = new ArrayList<>();
     private final List<Candidate> unanchored = new ArrayList<>();
 
     private Catalogue(List<Listing> listings) {
         this.listings = listings;
-        this.exceptions = listings.stream().filter(listing -> !listing.thrown().isEmpty() || !listing.types().isEmpty()).toList();
         this.aboutRequests = listings.stream().filter(Listing::aboutRequest).map(listing -> listing.known().id())
             .collect(Collectors.toSet());
         for (int i = 0; i < BUCKETS; i++) {
             byStart.add(new ArrayList<>(0));
         }
-        for (Listing listing : listings) {
-            for (Template template : listing.logged()) {
-                boolean anchored = template.start().length() >= INDEXED;
-                (anchored ? byStart.get(bucket(template.start(), 0)) : unanchored).add(new Candidate(listing.known(), template));
-            }
+        for (int i = 0; i < listings.size(); i++) {
+            add(listings.get(i), i);
         }
     }
 
-    private record Candidate(KnownMessage known, Template template) {
+    private void add(Listing listing, int index) {
+        for (Template template : listing.logged()) {
+            List<Candidate> rivals = template.start().length() >= INDEXED ? byStart.get(bucket(template.start(), 0)) : unanchored;
+            rivals.add(new Candidate(listing.known(), index, template));
+        }
+        listing.thrown().forEach(template -> thrown.add(new Candidate(listing.known(), index, template)));
+        listing.types().forEach(type -> byType.putIfAbsent(type, index));
+    }
+
+    /** @param index that of its listing */
+    private record Candidate(KnownMessage known, int index, Template template) {
     }
 
     /** An entry of the catalogue, and the fields of the text that matched it. A field {@link Field#TEXT} is still raw. */
@@ -97,20 +107,24 @@ public final class Catalogue {
 
     /** What the most telling exception of a stack trace is, or null. */
     public Match reason(List<Thrown> trace) {
-        List<String> types = trace.stream().map(Thrown::simpleType).toList();
-        for (Listing listing : exceptions) {
-            for (Template template : listing.thrown()) {
-                for (int i = trace.size() - 1; i >= 0; i--) {
-                    Map<Field, String> fields = template.find(trace.get(i).message());
-                    if (fields != null) {
-                        return new Match(listing.known(), fields);
-                    }
-                }
+        int typed = listings.size();
+        for (Thrown exception : trace) {
+            typed = Math.min(typed, byType.getOrDefault(exception.simpleType(), typed));
+        }
+        for (int i = 0; i < thrown.size() && thrown.get(i).index() <= typed; i++) {
+            Match match = innermost(thrown.get(i), trace);
+            if (match != null) {
+                return match;
             }
-            for (String type : listing.types()) {
-                if (types.contains(type)) {
-                    return new Match(listing.known(), Map.of());
-                }
+        }
+        return typed < listings.size() ? new Match(listings.get(typed).known(), Map.of()) : null;
+    }
+
+    private static Match innermost(Candidate candidate, List<Thrown> trace) {
+        for (int i = trace.size() - 1; i >= 0; i--) {
+            Map<Field, String> fields = candidate.template().find(trace.get(i).message());
+            if (fields != null) {
+                return new Match(candidate.known(), fields);
             }
         }
         return null;

@@ -1,5 +1,7 @@
 package kraftaudit.replay.lives;
 
+import java.util.regex.Pattern;
+
 /** Reads the context with which most of Kafka's messages begin, such as {@code [RaftManager id=1]}. */
 final class Context {
     static final int NO_NODE = -1;
@@ -9,6 +11,7 @@ final class Context {
     private static final String[] NAMES = {"[Controller ", "[GroupCoordinator ", "[KafkaApi-", "[StandardAuthorizer "};
     private static final String CONTROLLER_REGISTRATION = "[ControllerRegistrationManager ";
     private static final String INCARNATION = " incarnation=";
+    private static final Pattern UUID = Pattern.compile("[\\w-]{22}");
 
     private Context() {
     }
@@ -52,7 +55,7 @@ final class Context {
     static String incarnation(String message, int end) {
         int key = message.startsWith(CONTROLLER_REGISTRATION) ? message.lastIndexOf(INCARNATION, end) : -1;
         String id = key < 0 ? "" : message.substring(key + INCARNATION.length(), end);
-        return !id.isEmpty() && id.matches("[\\w-]{22}") ? id : null;
+        return !id.isEmpty() && UUID.matcher(id).matches() ? id : null;
     }
 
     /** The node id at a position, or {@link #NO_NODE}. */

@@ -43,7 +43,7 @@ final class LogEnds {
         recovers |= message != null && message.known().id().equals("UNCLEAN_START");
         if (recovers && loads.size() < MOST && text.startsWith(LOADED, from)) {
             Matcher load = LOAD.matcher(text);
-            if (load.find(from)) {
+            if (load.find(Math.max(from, folderName(text, from)))) {
                 loads.add(new Load(partition(load), Long.parseLong(load.group(3)), stamp, line));
             }
         } else if (text.startsWith(LEADS, from)) {
@@ -52,6 +52,12 @@ final class LogEnds {
                 add(new Takeover(partition(lead), Integer.parseInt(lead.group(4)), Long.parseLong(lead.group(3)), stamp));
             }
         }
+    }
+
+    /** The position of the separator before the name of the partition's folder, or -1. */
+    private static int folderName(String text, int from) {
+        int pathEnd = text.indexOf(", topicId=", from);
+        return Math.max(text.lastIndexOf('/', pathEnd), text.lastIndexOf('\\', pathEnd));
     }
 
     private void add(Takeover takeover) {

@@ -19,7 +19,6 @@ import kraftaudit.reader.text.EntryReader;
 import kraftaudit.reader.text.Level;
 import kraftaudit.reader.text.Stamp;
 import kraftaudit.reader.text.Writer;
-import kraftaudit.reader.threads.Handover;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Catalogue.Match;
 import kraftaudit.replay.catalogue.Cleaner;
@@ -31,7 +30,6 @@ import kraftaudit.replay.cluster.TextLogs;
 public final class LogScanner {
     /** Runs kept of one file. The oldest go first. */
     private static final int MOST_RUNS = 10_000;
-    private static final int CHARACTERS_AT_ONCE = 1 << 18;
     private static final int MOST_CACHED = 256;
     private static final int LONGEST_CACHED = 1000;
     private static final Pattern SEGMENT_TIMES =
@@ -67,11 +65,7 @@ public final class LogScanner {
      */
     public static ScannedFile scan(String name, InputStream in, int files) {
         LogScanner scanner = new LogScanner(name, new EventBudget(files));
-        EntryReader.Tally tally;
-        try (Handover<Entry> queue = new Handover<>(scanner::accept, Entry::length, CHARACTERS_AT_ONCE)) {
-            tally = EntryReader.read(in, queue);
-            queue.finish();
-        }
+        EntryReader.Tally tally = EntryReader.read(in, scanner::accept);
         scanner.runs.forEach(Run::compact);
         scanner.dropOtherPrograms();
         return new ScannedFile(new TextLogs.FileRead(name, tally.lines(), tally.notUnderstood(), tally.shortened(),

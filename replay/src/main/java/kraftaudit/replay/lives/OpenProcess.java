@@ -142,6 +142,11 @@ final class OpenProcess {
     }
 
     private Optional<LogEvent> lastOf(Predicate<LogEvent> wanted) {
-        return events.stream().filter(wanted).reduce((earlier, later) -> later);
+        for (int i = events.size() - 1; i >= 0; i--) {
+            if (wanted.test(events.get(i))) {
+                return Optional.of(events.get(i));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -51,8 +51,7 @@ final class Owners {
                 .collect(Collectors.toSet());
             Map<Integer, List<Run>> byNode = new LinkedHashMap<>();
             for (Run run : neighbours) {
-                boolean related = !acrossFiles || run.hasStart || run.origin == Entry.Origin.GC || isOfServer(run);
-                if (run.node == Context.NO_NODE && nodes.size() == 1 && related) {
+                if (run.node == Context.NO_NODE && nodes.size() == 1 && (!acrossFiles || isOfNode(run))) {
                     run.node = nodes.iterator().next();
                 }
                 if (run.node != Context.NO_NODE) {
@@ -61,6 +60,10 @@ final class Owners {
             }
             byNode.values().forEach(Owners::inheritCluster);
         }
+    }
+
+    private static boolean isOfNode(Run run) {
+        return run.hasStart || run.origin == Entry.Origin.GC || isOfServer(run);
     }
 
     /** A node stays in its cluster until a line names another one. Files such as state-change.log go on across that line. */
