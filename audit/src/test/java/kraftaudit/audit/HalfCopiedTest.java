@@ -199,7 +199,9 @@ class HalfCopiedTest {
         cut("node2", 4446);
         cut("node3", 4446);
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("NOT YET: leader-epoch-checkpoint in node2 and node3 shows that epoch 3 began at offset 52"),
+        assertTrue(report.contains("Do NOT recover yet"), report);
+        assertTrue(report.contains("later records: leader-epoch-checkpoint in node2 and node3 shows that epoch 3 began at offset "
+            + "52"),
             report);
         assertFalse(report.contains("--high-watermark"), "58@1 would prove the lost records: " + report);
     }

@@ -58,7 +58,8 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return "Do NOT use this metadata log. It began when the quorum was formatted again.";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
-        return "The best choice is the metadata log of " + owner + ". "
+        String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";
+        return warning + "The best choice is the metadata log of " + owner + ". "
             + English.sentences(RecoverFrom.reasons(history(), recovery, Nodes.of(report.analysis())::brief, List.of())) + ".";
     }
 
@@ -68,7 +69,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         boolean cut = report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history()));
         boolean asked = history().options().highWatermark().isPresent();
         boolean inDoubt = cut || !rules.isEmpty() || triage.diagnoses().stream().anyMatch(this::troublesQuorum);
-        if (!asked && !inDoubt) {
+        if (!asked && !inDoubt && !recommendsSource()) {
             return List.of();
         }
         List<String> doubts = new ArrayList<>();
@@ -84,15 +85,17 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         if (cut) {
             doubts.add("The files may lack the end of the metadata log.");
         }
-        if (!recommendsSource() && recovery.best().isPresent()) {
-            RecoverFrom.signsOfMore(history(), recovery, Nodes.of(report.analysis())::brief)
-                .forEach(sign -> doubts.add("The quorum may have later records: " + sign + "."));
-        }
+        signsOfMore().forEach(sign -> doubts.add("The quorum may have later records: " + sign + "."));
         if (!rules.isEmpty()) {
             doubts.add("The audit could not finish " + Names.count(rules.size(), "check") + " (" + English.list(rules)
                 + "). Add --details to see why.");
         }
         return doubts;
+    }
+
+    private List<String> signsOfMore() {
+        return recovery.best().isEmpty() ? List.of()
+            : RecoverFrom.signsOfMore(history(), recovery, Nodes.of(report.analysis())::brief);
     }
 
     private static String unproven(String records) {

@@ -51,7 +51,10 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         lacking(recovery, best, history.series()).ifPresent(others::add);
         recovery.badCheckpoints().stream().filter(copy -> !copy.equals(best.copy()) && history.series().isCurrent(copy))
             .limit(NAMED).forEach(copy -> others.add(copy + " has a bad checkpoint"));
-        return new RecoverFrom(Optional.of(best.copy()), String.join("; ", reasons(history, recovery, names, others)));
+        List<String> reasons = new ArrayList<>();
+        signsOfMore(history, recovery, names).forEach(sign -> reasons.add("NOT YET: " + sign));
+        reasons.addAll(reasons(history, recovery, names, others));
+        return new RecoverFrom(Optional.of(best.copy()), String.join("; ", reasons));
     }
 
     /** Clauses on why there may be records that the best copy lacks. */
@@ -80,7 +83,6 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         List<String> others) {
         Recovery.Ranked best = recovery.best().orElseThrow();
         List<String> reasons = new ArrayList<>();
-        signsOfMore(history, recovery, names).forEach(sign -> reasons.add("NOT YET: " + sign));
         if (recovery.badCheckpoints().contains(best.copy())) {
             reasons.add("its checkpoint is WRONG or damaged, and Kafka would start from it");
         }

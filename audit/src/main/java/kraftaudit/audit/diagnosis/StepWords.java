@@ -95,7 +95,7 @@ final class StepWords {
             case KEEP_DOWN -> "Keep " + who + " stopped" + untilStart(action) + ". " + action.text();
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
-                : "Generate the repair script with this command" + (who.isEmpty() || pods.isPresent() ? ""
+                : "Generate the repair script" + (who.isEmpty() || pods.isPresent() ? ""
                     : ", and copy the folder `" + Script.FOLDER + "` to " + who)
                 + ". The script deletes nothing, and its --dry-run option shows what it would do.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")

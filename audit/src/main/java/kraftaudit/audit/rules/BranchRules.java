@@ -110,7 +110,7 @@ final class BranchRules {
         List<CopyHistory> controllers = joint.second().copies().stream()
             .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();
         String old = Recovering.recovery(joint.first()).recommended().orElse(joint.copy().id().name());
-        return LostBranches.twoHistories("Stop the new controllers now: their history is replacing the old metadata.",
+        return LostBranches.twoHistories("Stop the new controllers now: their metadata log is overwriting the old one.",
             controllers, old, Copies.owners(input.analysis(joint.first()), List.of(old)))
             .because(English.sentences(List.of(joint.words())) + ".");
     }
