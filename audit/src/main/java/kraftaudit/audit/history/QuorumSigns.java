@@ -59,7 +59,7 @@ public final class QuorumSigns {
 
     /** Voters that are cut off may still elect a leader among themselves. */
     private static boolean isGone(Analysis analysis, int voter) {
-        return Histories.of(analysis).node(voter).failure()
+        return Histories.of(analysis).node(voter).failure().filter(absence -> !absence.isCausedByLeader())
             .filter(absence -> absence.cause() == CauseKind.KILLED || absence.cause() == CauseKind.FROZEN).isPresent();
     }
 

@@ -54,7 +54,8 @@ final class RepeatedTrouble {
     private static Optional<Pattern> pattern(Incident incident) {
         List<Absence> absences = incident.absences();
         Blame blame = Blame.of(absences);
-        boolean oneCause = !absences.isEmpty() && absences.stream().allMatch(absence -> absence.cause() == blame.kind());
+        boolean oneCause = !absences.isEmpty()
+            && absences.stream().allMatch(absence -> absence.cause() == blame.kind() && !absence.isCausedByLeader());
         boolean stalls = absences.stream().allMatch(Absence::isStall);
         if (incident.lasts() || incident.mayLoseData() || !oneCause || !stalls && blame.kind() != CauseKind.KILLED) {
             return Optional.empty();

@@ -53,9 +53,9 @@ public final class AbsenceWords {
         String log = "The text log of " + node;
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
         Optional<LogLine> reported = absence.reported().map(LogEvent::line);
-        if (absence.culprit() != absence.node()) {
-            return calls.map(line -> IncidentWords.sentence(names.apply(List.of(absence.culprit())) + " could reach the others "
-                + "and won an election, but their calls to it timed out (" + line + ")"));
+        if (absence.isCausedByLeader()) {
+            return calls.map(line -> "The calls of several nodes to " + names.apply(List.of(absence.culprit())) + " timed out ("
+                + line + ").");
         }
         return switch (absence.cause()) {
             case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. A "
@@ -138,8 +138,9 @@ public final class AbsenceWords {
         if (absence.cause() == CauseKind.DISK_RESTORED) {
             return Optional.of("was shut down and came back with an older copy of the disk");
         }
-        if (absence.culprit() != absence.node()) {
-            return Optional.of("could not reach the quorum's leader (" + naming.of("node", List.of(absence.culprit())) + ")");
+        if (absence.isCausedByLeader()) {
+            return Optional.of("could not reach the quorum's " + (absence.cause() == CauseKind.FROZEN ? "frozen " : "")
+                + "leader (" + naming.of("node", List.of(absence.culprit())) + ")");
         }
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");

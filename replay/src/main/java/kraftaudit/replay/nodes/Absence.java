@@ -69,6 +69,11 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return from() <= other.notice.back().orElse(Long.MAX_VALUE) && other.from() <= notice.back().orElse(Long.MAX_VALUE);
     }
 
+    /** Whether nothing was wrong with the node itself. */
+    public boolean isCausedByLeader() {
+        return culprit != node();
+    }
+
     public boolean isStall() {
         return notice.type() == Notice.Type.STALL || notice.type() == Notice.Type.LOST_LEAD;
     }

@@ -40,7 +40,7 @@ public final class Absences {
         this.logs = logs;
         this.sightings = Map.copyOf(sightings);
         Contacts contacts = new Contacts(logs);
-        stalls = new Stalls(this.terms, logs, contacts);
+        stalls = new Stalls(this.terms, logs, contacts, this::whySilent);
         onsets = new Onsets(contacts, this.sightings);
     }
 
@@ -100,6 +100,15 @@ public final class Absences {
             }
         }
         return found;
+    }
+
+    private CauseKind whySilent(Term lost) {
+        Optional<Absence> noticed = lostLeads().stream().filter(absence -> absence.lostTerm().equals(Optional.of(lost)))
+            .findFirst();
+        boolean endsThere = Optional.ofNullable(sightings.get(lost.leader())).filter(seen -> seen.last().epoch() == lost.epoch())
+            .isPresent();
+        return noticed.or(() -> endsThere ? atEnd(lost.leader()) : Optional.empty()).filter(Absence::isUnheard)
+            .map(Absence::cause).orElse(CauseKind.NOT_SHOWN);
     }
 
     /** The times when a node's own text log says that it stood still. Nobody misses a controller that only follows. */

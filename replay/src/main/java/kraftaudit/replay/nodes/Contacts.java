@@ -61,6 +61,18 @@ final class Contacts {
             .filter(failed -> failed.peer() != node && (failed.peer() < 0 || !othersMiss(failed.peer(), node, time))).findFirst();
     }
 
+    /**
+     * The calls that show a node still to be waiting for a former leader at a time. The others had timeouts with that leader too,
+     * and no call of the node to any other controller fails. A bootstrap address can be that of the same leader.
+     */
+    Optional<FailedCalls> waitFor(Term former, int node, long time) {
+        List<FailedCalls> own = toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
+            .filter(failed -> failed.peer() >= 0).toList();
+        boolean onlyToIt = own.stream().allMatch(failed -> failed.peer() == former.leader() && failed.timedOut());
+        boolean othersToo = othersMiss(former.leader(), node, former.successor().orElseThrow() + SENT_AFTER_MS);
+        return own.stream().findFirst().filter(any -> onlyToIt && othersToo);
+    }
+
     /** Whether a node ran at a time, and logged that it could not reach a controller. */
     boolean complains(int node, long time) {
         return toControllersBy(node).anyMatch(call -> call.goesOnAt(time));

@@ -20,12 +20,16 @@ final class Onsets {
     Absence date(Absence absence, NodeLog log) {
         Optional<Onset> onset = switch (absence.cause()) {
             case KILLED, POWER_LOSS -> Optional.of(ofEnd(absence, log));
-            case FROZEN -> ofFreeze(absence, log);
-            case CUT_OFF, SLOW_NETWORK -> absence.calls().map(calls -> Onset.by(calls.first().millis()))
-                .filter(first -> isInLastSession(first.time(), absence));
+            case FROZEN -> absence.isCausedByLeader() ? ofCalls(absence) : ofFreeze(absence, log);
+            case CUT_OFF, SLOW_NETWORK -> ofCalls(absence);
             default -> Optional.empty();
         };
         return onset.map(absence::dated).orElse(absence);
+    }
+
+    private static Optional<Onset> ofCalls(Absence absence) {
+        return absence.calls().map(calls -> Onset.by(calls.first().millis()))
+            .filter(first -> isInLastSession(first.time(), absence));
     }
 
     private Optional<Onset> ofFreeze(Absence absence, NodeLog log) {

@@ -3,6 +3,7 @@ package kraftaudit.replay.nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
@@ -30,8 +31,11 @@ final class Stalls {
     private final List<Term> terms;
     private final TextLogs logs;
     private final Contacts contacts;
+    private final Function<Term, CauseKind> whySilent;
 
-    Stalls(List<Term> terms, TextLogs logs, Contacts contacts) {
+    /** @param whySilent says why the leader of a term that broke off was no longer heard */
+    Stalls(List<Term> terms, TextLogs logs, Contacts contacts, Function<Term, CauseKind> whySilent) {
+        this.whySilent = whySilent;
         this.terms = terms;
         this.logs = logs;
         this.contacts = contacts;
@@ -107,7 +111,18 @@ final class Stalls {
             .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls).causedBy(leader))
             .or(() -> contacts.delay(open.node(), leader, time, isStruggle(time))
                 .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
+            .or(() -> begun < 2 ? Optional.empty() : stranded(open, terms.get(begun - 2), leader, time))
             .or(() -> contacts.isolation(open.node(), leader, time).map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+    }
+
+    /** A broker can take longer than its session to give up a leader that has fallen silent. The cause is then that leader's. */
+    private Optional<Absence> stranded(Absence open, Term former, int leader, long time) {
+        boolean justReplaced = former.brokeOff() && former.leader() != leader && time - former.last() <= STRUGGLE_MS;
+        if (!justReplaced || former.leader() == open.node()) {
+            return Optional.empty();
+        }
+        return contacts.waitFor(former, open.node(), time)
+            .map(calls -> open.shownAs(whySilent.apply(former), calls).causedBy(former.leader()));
     }
 
     /** A leader that has lost the lead logs its last events as slow, so only a line within the term counts. */

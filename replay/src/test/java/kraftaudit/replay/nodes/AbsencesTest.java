@@ -48,6 +48,7 @@ class AbsencesTest {
         "busy", "ERROR [EventPerformanceMonitor id=#] Exceptionally slow controller event processBrokerHeartbeat took 9000 ms.",
         "third", "INFO [RaftManager id=#] Disconnecting from node 2 due to request timeout.");
     private static final Map<String, String> STARTS_AND_STOPS = Map.of(
+        "release", "INFO Kafka version: 4.4.0",
         "signal", "INFO Terminating process due to signal SIGTERM",
         "stopped", "INFO App info kafka.server for # unregistered",
         "unclean", "INFO Recovering 7 logs from /data since no clean shutdown file was found",
@@ -57,6 +58,7 @@ class AbsencesTest {
         "rightPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9093) could not be established.",
         "wrongPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9099) could not be established.");
     private static final Map<String, String> ERRORS_AND_REMEDIES = Map.of(
+        "bootstrap", "INFO [RaftManager id=#] Disconnecting from node -2 due to request timeout.",
         "fenced", "INFO [QuorumController id=#] Fencing broker 11 because its session has timed out.",
         "unfenced", "INFO [QuorumController id=#] The request from broker 11 to unfence has been granted",
         "unsent", "INFO [BrokerLifecycleManager id=#] Unable to send a heartbeat because the RPC got timed out",
@@ -134,6 +136,21 @@ class AbsencesTest {
     void anAbsenceIsDatedByItsFirstSign(String expected, Notice.Type type, Integer back, CopyNotes.Kafka process, String lines) {
         Absence absence = absence(type, back == null ? OptionalLong.empty() : OptionalLong.of(at(back)), process, lines);
         assertEquals(expected, (absence.isMissedLate() ? "by " : "at ") + (absence.from() - ZERO) / 1000);
+    }
+
+    /** Controller 1 leads until second 90, and controller 2 from second 94 on. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        FROZEN    | 1  | 11 97 bootstrap; 1 105 resigned
+        NOT_SHOWN | 11 | 11 97 bootstrap
+        CUT_OFF   | 11 | 11 97 third; 1 105 resigned
+        """)
+    void aBrokerThatStillCallsTheFormerLeaderIsNotCutOff(CauseKind kind, int node, String lines) {
+        Absences absences = new Absences(List.of(new Term(1, 1, ZERO, at(90), OptionalLong.of(at(94)), true),
+            new Term(2, 2, at(94), at(120), OptionalLong.empty(), true)),
+            logs("1 1 release; 1 1 ready; 2 93 fetch; 11 92 heartbeat; 11 96 heartbeat; " + lines), Map.of());
+        Notice notice = new Notice(11, Notice.Type.STALL, new Origin(50, 2, at(100), false), OptionalLong.of(at(103)));
+        assertEquals(new Blame(kind, List.of(node)), absences.explain(notice).blame());
     }
 
     /** Node 11 led until second 80. */
