@@ -9,6 +9,7 @@ import kraftaudit.audit.history.EndState;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -40,7 +41,7 @@ final class ClusterFacts {
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
         String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + TimeWords.second(last.elected())
             : "elected at " + TimeWords.second(last.elected())
-                + (terms.size() == 1 ? "" : ", in the last of " + Names.count(terms.size(), "election"));
+                + (terms.size() == 1 ? "" : "; the log has " + Names.count(terms.size(), "election"));
         return Optional.of(new NodeAnswer("Last leader", nodes.name(List.of(last.leader())), reason));
     }
 
@@ -72,6 +73,13 @@ final class ClusterFacts {
             open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "
                 + "collect`.");
         }
+        Nodes nodes = Nodes.of(analysis);
+        List<Integer> stopped = nodes.shutDown().stream()
+            .filter(id -> nodes.brokers().contains(id) && !nodes.examined().contains(id)).toList();
+        if (!stopped.isEmpty()) {
+            open.add(IncidentWords.sentence(nodes.brief(stopped) + Names.verb(stopped.size(), "was", "were") + " shut down")
+                + " The audit needs the partition folders to tell whether a start is safe.");
+        }
         if (end.orphans().isEmpty()) {
             open.add("The files do not list all brokers, so a replica may be on a broker that no longer exists.");
         }
@@ -80,7 +88,7 @@ final class ClusterFacts {
                 + " a replica out of sync. The files do not show whether all replicas will catch up.");
         }
         if (!end.unchecked().isEmpty()) {
-            open.add("No text log shows the last start of " + Nodes.of(analysis).brief(end.unchecked())
+            open.add("No text log shows the last start of " + nodes.brief(end.unchecked())
                 + ", so the audit cannot tell whether the dynamic broker settings were applied.");
         }
         return open;

@@ -262,7 +262,8 @@ final class QuorumFaults {
         String fails = checkFails(scene);
         Action build = checkBuild(scene);
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
-            + "format every new node with --cluster-id. Without the record, a new node has no other way to learn the id.");
+            + "format every new node with --cluster-id. Without the cluster id record, a new node cannot learn the id from the "
+            + "quorum.");
         return switch (scene.finding().ruleId()) {
             case "M10" -> new Fault(fails + "the cluster id record is missing, although this metadata.version requires it.",
                 "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts this "

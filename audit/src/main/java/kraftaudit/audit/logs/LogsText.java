@@ -178,7 +178,7 @@ public final class LogsText {
         shown.forEach(row -> row(page, row, folder));
         if (!filtered) {
             log.current().filter(process -> process.ending().isEmpty() && process.last().isKnown()).ifPresent(process ->
-                row(page, LogWords.time(process.last()), LogLevel.INFO, "last line; the logs show no end of this process"));
+                row(page, LogWords.time(process.last()), LogLevel.INFO, "the log ends here, without a shutdown"));
         }
         if (shown.size() < rows.size()) {
             page.line(2, 4, English.count(rows.size() - shown.size(), "older or lesser row") + " left out; --details shows all");

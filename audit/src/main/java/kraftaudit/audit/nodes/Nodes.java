@@ -27,9 +27,10 @@ import kraftaudit.replay.state.Kind;
  * @param all      the voters, the brokers and every node with a copy
  * @param shutDown the brokers that a planned shutdown has left down, and the controllers whose text logs end with one
  * @param examined the brokers whose partition folders were examined
+ * @param controllers the registered ones, which need not be voters
  */
 public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all, Map<Integer, Liveness> states,
-    List<Integer> shutDown, List<Integer> examined) {
+    List<Integer> shutDown, List<Integer> examined, List<Integer> controllers) {
 
     private static final String NODE = "node";
     private static final int MOST_LISTED = 8;
@@ -43,8 +44,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     private static Nodes examine(Analysis analysis) {
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         List<Integer> examined = analysis.nodes().stream().filter(NodeCopy::hasFolders).map(NodeCopy::id).toList();
-        List<Integer> registered = analysis.end().stream().flatMap(end -> end.entities(Kind.BROKER)).map(Entity::nodeId).toList();
-        List<Integer> brokers = union(List.of(registered, examined));
+        List<Integer> brokers = union(List.of(registered(analysis, Kind.BROKER), examined));
         List<Integer> all = union(List.of(quorum.voters(), brokers, analysis.nodes().stream().map(NodeCopy::id).toList()));
         List<Integer> shutDown = analysis.incidents().stream().filter(Incident::planned)
             .flatMap(routine -> routine.of(Episode.Type.BROKER_DOWN).stream())
@@ -53,7 +53,11 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
             .filter(id -> analysis.replicas().liveness(id) != Liveness.RUNNING && Histories.of(analysis).node(id).isLeftStopped())
             .toList();
         return new Nodes(quorum, brokers, all, states(all, analysis.replicas()::liveness), union(List.of(shutDown, controllers)),
-            examined);
+            examined, registered(analysis, Kind.CONTROLLER));
+    }
+
+    private static List<Integer> registered(Analysis analysis, Kind kind) {
+        return analysis.end().stream().flatMap(end -> end.entities(kind)).map(Entity::nodeId).toList();
     }
 
     /** The cluster as the model of a restart sees it. Worked out once for each analysis. */
@@ -72,7 +76,8 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     /** The nodes during a recovery, which stops each of them before it starts it. */
     public static Nodes recovering(List<Integer> voters, List<Integer> brokers, List<Integer> others) {
         List<Integer> all = union(List.of(voters, brokers, others));
-        return new Nodes(QuorumAtEnd.recovered(voters), brokers, all, states(all, id -> Liveness.STOPPED), List.of(), List.of());
+        return new Nodes(QuorumAtEnd.recovered(voters), brokers, all, states(all, id -> Liveness.STOPPED), List.of(), List.of(),
+            List.of());
     }
 
     private static List<Integer> union(List<List<Integer>> lists) {
@@ -114,7 +119,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
 
     private String role(int id) {
         boolean isBroker = brokers.contains(id);
-        if (isBroker == quorum.voters().contains(id)) {
+        if (isBroker == (quorum.voters().contains(id) || controllers.contains(id))) {
             return NODE;
         }
         return isBroker ? "broker" : "controller";

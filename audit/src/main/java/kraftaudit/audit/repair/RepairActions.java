@@ -59,9 +59,9 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. In the command, set OLD to a backup folder. These messages, and "
-            + "no others, will disappear from their topics. They are marked SAVED in offsets.csv. You can read them from the "
-            + "backup with kafka-dump-log.sh --print-data-log, and produce them again later.";
+        String text = "Save the messages that Kafka cannot keep. In the command, set OLD to a backup folder. The saved messages "
+            + "will disappear from their topics, and offsets.csv marks them as SAVED. You can read them from the backup with "
+            + "kafka-dump-log.sh --print-data-log, and produce them again later.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }

@@ -38,7 +38,8 @@ import kraftaudit.replay.state.Origin;
 
 /** H11, H12 and part of H06: what has to be true at the end, whatever led there. */
 final class EndRules {
-    private static final long OUTLIVED_MS = 5_000;
+    /** A node whose files end this much earlier than the metadata log went away before the others. */
+    static final long OUTLIVED_MS = 5_000;
 
     private EndRules() {
     }

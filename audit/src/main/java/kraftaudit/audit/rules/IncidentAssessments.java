@@ -219,7 +219,8 @@ final class IncidentAssessments {
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
             && episode.state().isrCount() == episode.state().replicaCount())) {
             actions.add(Action.of(Type.ADMINISTER, "Lower min.insync.replicas to the number of replicas with kafka-configs.sh, "
-                + "or add replicas. Before 3.7, Kafka refuses every write with acks=all while it is higher."));
+                + "or add replicas. Before 3.7, Kafka refuses every write with acks=all while that setting exceeds the number "
+                + "of replicas."));
         }
         if (incident.type() == Incident.Type.STUCK_REASSIGNMENT && needed.isEmpty()) {
             actions.add(Action.of(Type.ADMINISTER, "See what is still moving with kafka-reassign-partitions.sh --list, and "
@@ -246,8 +247,8 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Check whether Kafka is still running. If it is, it is frozen or cut off, and needs no start. If it is not, look for "
-                + "a kill or a reboot in the logs of the machine or container.");
+            "Check whether Kafka is still running. A process that still runs is frozen or cut off, and needs no start. If the "
+                + "process is gone, look for a kill or a reboot in the logs of the machine or container.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

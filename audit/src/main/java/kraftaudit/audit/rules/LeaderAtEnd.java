@@ -56,7 +56,7 @@ final class LeaderAtEnd {
             report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, nodes, down(analysis, nodes, sure));
         } else if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
             report(verdict, Severity.IRREGULAR, input, nodes, deserted(analysis, nodes));
-        } else if (hasOpenElection(nodes) && !isShutDown(analysis, nodes)) {
+        } else if (hasOpenElection(analysis, nodes) && !isShutDown(analysis, nodes)) {
             report(verdict, Severity.NOTE, input, nodes, Assessment.of(Urgency.AT_RISK, LeaderAtEnd.class,
                 "The quorum may have no leader: " + campaign(nodes) + ".").about(quorum.campaigning())
                 .because(IncidentWords.sentence(epochs(quorum)))
@@ -67,9 +67,12 @@ final class LeaderAtEnd {
     }
 
     /** The last controller to be stopped can begin an election, so a short one only counts while a broker needs the quorum. */
-    private static boolean hasOpenElection(Nodes nodes) {
+    private static boolean hasOpenElection(Analysis analysis, Nodes nodes) {
         boolean isNeeded = nodes.brokers().stream().anyMatch(id -> !nodes.liveness(id).mayBeDown());
-        return nodes.quorum().hasLongCampaign() || !nodes.quorum().campaigning().isEmpty() && isNeeded;
+        // A voter that is cut off campaigns too, while the others go on writing.
+        boolean endsWithLog = nodes.quorum().campaigning().stream().flatMap(id -> analysis.replicas().states().signs(id).stream())
+            .anyMatch(copy -> analysis.last().timestamp() - copy.lastRecord() <= EndRules.OUTLIVED_MS);
+        return endsWithLog && (isNeeded || nodes.quorum().hasLongCampaign());
     }
 
     /** People stop all nodes to copy them, and controllers write no sign of a clean shutdown. */

@@ -219,7 +219,7 @@ final class LoggedTrouble {
         if (outdated) {
             boolean known = nodes.all().containsAll(assessment.nodes());
             assessment = assessment.because(known ? "This text log is old, and the node has run since. Add its newer logs."
-                : "The cluster has no such node, and this text log ends before the metadata log begins.");
+                : "This text log is older than the metadata log, and its node is no longer in the cluster.");
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
             assessment = assessment.because("Other files show the node running, so it may have been started again.");
         } else if (sameEvent.isNotInFiles(trouble)) {

@@ -43,8 +43,11 @@ final class LostBranches {
         if (forksWithinEpoch(analysis, branch)) {
             return List.of(ledTwice(analysis, branch));
         }
-        return incident(analysis, branch, Incident.Type.LOST_CHANGES).map(lost -> IncidentAssessments.of(analysis, lost))
-            .stream().toList();
+        return incident(analysis, branch, Incident.Type.LOST_CHANGES).map(lost -> {
+            // A lost change of the voters has a diagnosis of its own, which a count of one would only repeat.
+            boolean single = lost.episodes().get(0).amount() == 1;
+            return IncidentAssessments.of(analysis, lost).as(single ? Assessment.Role.DETAIL : Assessment.Role.PLAIN);
+        }).stream().toList();
     }
 
     private static boolean forksWithinEpoch(Analysis analysis, Branch branch) {
@@ -163,7 +166,7 @@ final class LostBranches {
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
             .because("A new metadata log was begun with the same cluster id, and Kafka cannot tell it from the old one. A node "
-                + "loses its old metadata as soon as the new log reaches the same offset and epoch.")
+                + "loses its old metadata once the new log has caught up with the old one.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + owner + "."))

@@ -82,7 +82,7 @@ final class RepeatedTrouble {
         }
         return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
             + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
-            .because("If only its incoming connections are blocked, a node still follows the metadata log and looks healthy.");
+            .because("A node can look healthy even though a firewall blocks its incoming connections.");
     }
 
     private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {

@@ -146,8 +146,8 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Every replica that has the following messages is incomplete, so "
-            + "they can only be saved to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages survive only on damaged replicas, so the repair "
+            + "saves them to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -211,7 +211,7 @@ final class CrashChecks {
         }
         List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
-        Assessment assessment = doNotStart(losses, "the audit cannot rule out that a start loses messages in "
+        Assessment assessment = doNotStart(losses, "a start may lose messages in "
             + Names.count(partitions(losses).size(), "partition") + ".")
             .because("Kafka may elect a leader that has lost messages. To check for that, the audit needs to know where the "
                 + "partition logs end on " + nodes.name(unseen) + ".")

@@ -242,7 +242,8 @@ final class MessageChecks {
                 && disk.contents().offsets().logStart(one.partition()) > one.log().start()));
         add("N05", Effect.AT_RISK, moved, "deleted records of " + BrokerRows.names(moved) + " become readable again, because the "
             + "folder was moved to another log directory", Action.of(Type.REPAIR_FILES, "Move the folder back before the start. "
-                + "kafka-reassign-partitions.sh moves it together with its log start."));
+                + "To move a partition between log directories, use kafka-reassign-partitions.sh, which keeps its log start "
+                + "offset."));
     }
 
     /**
@@ -254,7 +255,7 @@ final class MessageChecks {
         add("N05", Effect.BROKEN, ahead, BrokerRows.names(ahead) + " cannot come back into sync, because the disk has a later "
             + "leader epoch than the metadata",
             Action.of(Type.FOLLOW_UP, "Recover the quorum, using files that were copied while all nodes were stopped. The "
-                + "metadata is older than the partitions, and the recovery raises its leader epochs to match.")
+                + "metadata is older than the partitions, so the recovery raises the leader epochs in the metadata.")
                 .tool("recover", "--voters " + voters + " --plan"));
     }
 

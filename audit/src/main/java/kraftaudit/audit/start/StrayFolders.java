@@ -28,7 +28,7 @@ enum StrayFolders {
     /** A sentence about folders that may still be needed. */
     String advice() {
         return switch (this) {
-            case RENAMED -> "Its release of Kafka keeps a stray folder, and renames it to *-stray.";
+            case RENAMED -> "This Kafka release keeps the old folder, and renames it to *-stray.";
             case DELETED -> "Its release of Kafka deletes stray folders within a minute of the start, so first copy those "
                 + "that you need.";
             case MAYBE_DELETED -> "Its release of Kafka is unknown and may delete stray folders within a minute of the start, "

@@ -137,8 +137,8 @@ final class WorkChecks {
         boolean lowersMinIsr = asking.stream().anyMatch(node -> node.number(minIsr).orElse(0L) > brokers);
         add(effect, asking, "no " + topic.users() + " can work, because "
             + topic.name() + " needs " + asking.get(0).number(key).orElseThrow() + " brokers and " + brokersWords(),
-            "Add brokers, or set " + key + "=" + brokers + (lowersMinIsr ? " and " + minIsr + "=" + brokers : "")
-                + " and restart.");
+            "Set " + key + "=" + brokers + (lowersMinIsr ? " and " + minIsr + "=" + brokers : "")
+                + ", unless you add more brokers.");
     }
 
     /** The controller applies its own default to a topic that is created without a replication factor. */
@@ -147,8 +147,8 @@ final class WorkChecks {
         long brokers = brokers();
         add(Effect.AT_RISK, where(settings.controllers(), node -> brokers > 0 && node.number(key).orElse(0L) > brokers),
             "no topic can be created without a replication factor of its own, because " + key + " asks for more brokers, and "
-                + brokersWords(), "Add brokers, or set " + key + "=" + brokers
-                + " and restart.");
+                + brokersWords(), "Set " + key + "=" + brokers
+                + ", unless you add more brokers.");
     }
 
     /** Later releases lower the minimum to the number of a partition's replicas. */
@@ -159,7 +159,7 @@ final class WorkChecks {
         boolean refuses = asking.stream().anyMatch(node -> !node.releases().possibly(Behaviour.CAPS_MIN_ISR));
         add(refuses ? Effect.AT_RISK : Effect.NOTE, asking, "the value of " + key + " asks for more brokers, and "
             + brokersWords() + "; before Kafka " + Behaviour.CAPS_MIN_ISR.first() + ", writes with acks=all then fail",
-            "Add brokers, or set " + key + "=" + brokers + " and restart.");
+            "Set " + key + "=" + brokers + ", unless you add more brokers.");
     }
 
     /** The timeout is the controller's, and the interval is the broker's. */

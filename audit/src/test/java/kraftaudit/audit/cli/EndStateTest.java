@@ -37,6 +37,12 @@ class EndStateTest {
     }
 
     @Test
+    void anElectionWithoutAWinnerIsARiskOnlyIfTheLogEndsWithIt() throws Exception {
+        assertHas(first(audit(input("short-campaign")), "summary"), "The quorum may have no leader");
+        assertFalse(audit(input("candidate-cut-off")).get("diagnoses").toString().contains("no leader"));
+    }
+
+    @Test
     void oneCandidateAloneShowsNothingAboutTheOthers() throws Exception {
         JsonNode audit = audit(input("candidate-alone-of-three") + "/node2");
         assertHas(audit.get("diagnoses").toString(), "The quorum may have no leader");

@@ -90,6 +90,13 @@ class StateAtEndTest {
     }
 
     @Test
+    void brokersThatAreShutDownGetAReasonForTheMissingStart() throws Exception {
+        auditOf(TWO_BROKERS + "shutdown 11 epoch 6; fence 11 epoch 6; shutdown 12 epoch 7; fence 12 epoch 7; noop 10");
+
+        assertHas(Ran.run("audit", folder.toString()).flat(), "Brokers 11 and 12 were shut down", "whether a start is safe");
+    }
+
+    @Test
     void aCleanScreenSaysThatTheNodesMayHaveStoppedSince() throws Exception {
         auditOf(TWO_BROKERS + "noop 10");
         assertHas(Ran.run("audit", folder.toString()).flat(), "No problem found", "whether Kafka is still running");

@@ -85,7 +85,7 @@ class WillItStartTest {
         String json = Ran.run("audit", "--format=json", capture.toString()).out();
         String rules = new ObjectMapper().readTree(json).path("diagnoses").path(0).path("rules").toString();
         assertTrue(rules.contains("H10") && rules.contains("N15"), rules);
-        assertTrue(audit(capture).contains("set transaction.state.log.replication.factor=1"), audit(capture));
+        assertTrue(audit(capture).contains("Set transaction.state.log.replication.factor=1"), audit(capture));
         assertFalse(audit(without(capture, "logs")).contains("transaction.state.log"));
     }
 

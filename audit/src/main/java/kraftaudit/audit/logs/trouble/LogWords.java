@@ -221,7 +221,7 @@ public final class LogWords {
             case GC_LOG -> zone + " (from its GC log)";
             case METADATA_LOG -> zone + " (from its registration in the metadata log)";
             case OPTION -> zone + " (from --log-zone)";
-            case UNKNOWN -> "time zone unknown, so times are as written; --log-zone gives it";
+            case UNKNOWN -> "time zone unknown, so times are as written (set it with --log-zone)";
         };
     }
 
