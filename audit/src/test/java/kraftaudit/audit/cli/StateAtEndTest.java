@@ -145,6 +145,15 @@ class StateAtEndTest {
     }
 
     @Test
+    void anErrorThatStandsLeadsOverAFailureThatIsOver() throws Exception {
+        log(1, "[2026-03-02 10:01:00,000] ERROR Shutdown broker because all log dirs in /data have failed (a.B)\n"
+            + start("10:02"));
+        log(2, "[2026-03-02 10:03:00,000] ERROR Cluster default configs could not be applied (a.B)\n");
+
+        assertEquals(List.of("SURVIVED [2] true", "FAILED_EARLIER [1] false"), loggedTrouble());
+    }
+
+    @Test
     void nodesThatVanishTogetherShareTheirCause() throws Exception {
         for (int node = 1; node <= 3; node++) {
             String minute = node == 3 ? "10:30" : "10:02";

@@ -125,8 +125,13 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream()).toList();
         return Stream.concat(logged.stream(), missing(logs, logged))
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
-            .sorted(Comparator.comparing(LogTrouble::kind).thenComparing(trouble -> !trouble.lasts())
+            .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
+    }
+
+    /** Lost messages stay lost. */
+    private boolean isPast() {
+        return !lasts() && kind != Kind.TRUNCATED;
     }
 
     /** Without the nodes whose own logs say why they do not work. */
