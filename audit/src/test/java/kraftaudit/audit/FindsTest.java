@@ -79,8 +79,8 @@ class FindsTest {
         Arrays.setAll(batches, i -> i == 0 ? log.bytes(0, 6) : log.bytes(5 + 2 * i, 6 + 2 * i));
         log.node("kRaftAuditSampleClust0", 1, 1).segment(0, Batches.join(batches)).write(capture.resolve("node1"));
         String report = run(1, "audit", "--details", capture).replaceAll("\\s+", " ");
-        assertTrue(report.contains("found this in " + Names.count(gaps - 1, "more place")) && report.contains("and " + (gaps - 3)
-            + " more of this"), report);
+        assertTrue(report.contains("problem occurs in " + Names.count(gaps - 1, "more place"))
+            && report.contains("and " + (gaps - 3) + " more of this"), report);
     }
 
     /** The log begins at offset 167, long after the LeaderChange record of epoch 1. */
