@@ -67,7 +67,8 @@ final class ClusterFacts {
         if (quorum.voters().isEmpty()) {
             open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
         } else if (quorum.hasNoLeader()) {
-            open.add("Too few voters were running to elect a leader. The files do not show whether the quorum will come back.");
+            open.add("When the files were copied, too few voters were running for the quorum to have a leader. The files do not "
+                + "show whether the quorum will come back.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
             open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "

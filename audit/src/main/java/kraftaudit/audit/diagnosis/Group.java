@@ -78,6 +78,12 @@ final class Group {
         return ranked().get(0).assessment();
     }
 
+    /** Whether it is about a quorum that has no leader at the end. Nothing else can recover before that does. */
+    boolean stopsQuorum() {
+        return members.stream().filter(member -> member.assessment().urgency() == Urgency.DOWN)
+            .flatMap(member -> member.finding().stream()).anyMatch(finding -> finding.ruleId().equals("E13"));
+    }
+
     Optional<Incident> incident() {
         return members.stream().flatMap(member -> member.assessment().incident().stream()).findFirst();
     }

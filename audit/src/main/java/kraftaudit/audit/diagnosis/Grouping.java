@@ -166,8 +166,8 @@ final class Grouping {
     }
 
     /**
-     * The most urgent first. Among equals the worse incident comes first, and otherwise the graver finding. Of what is over, the
-     * causes stand before their consequences.
+     * The most urgent first. Among equals a lost quorum comes first, then the worse incident, and otherwise the graver finding.
+     * Of what is over, the causes stand before their consequences.
      */
     List<Group> ranked() {
         List<Group> all = groups.values().stream().distinct().toList();
@@ -191,7 +191,7 @@ final class Grouping {
         }
         ranked.sort(Comparator.<Group, Urgency>comparing(urgencies::get)
             .thenComparing(group -> urgencies.get(group) == Urgency.OVER && group.lead().role() == Role.CONSEQUENCE)
-            .thenComparing(order::get));
+            .thenComparing(group -> urgencies.get(group) == Urgency.DOWN && !group.stopsQuorum()).thenComparing(order::get));
         return ranked;
     }
 }

@@ -65,7 +65,7 @@ public final class IncidentsText {
         }
         analysis.incidents().stream().filter(Incident::planned).flatMap(routine -> routine.absences().stream())
             .flatMap(absence -> StatedCause.failedStart(absence).stream()).forEach(failed -> lines.add(failed.words()));
-        if (nodes.quorum().electionsFail() || nodes.quorum().isDeserted()) {
+        if (nodes.quorum().isDeserted() || nodes.quorum().hasNoLeader() && !nodes.quorum().campaigning().isEmpty()) {
             lines.add("the quorum has no leader at the end");
         }
         return lines.stream().distinct().map(IncidentWords::sentence).toList();

@@ -59,8 +59,8 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. In the command, set OLD to a backup folder. The saved messages "
-            + "will disappear from their topics, and offsets.csv marks them as SAVED. You can read them from the backup with "
+        String text = "Save the messages that Kafka cannot keep. In the command, set OLD to a backup folder. Consumers will no "
+            + "longer see these messages. The file offsets.csv lists them as SAVED. You can read them from the backup with "
             + "kafka-dump-log.sh --print-data-log, and produce them again later.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
@@ -126,8 +126,8 @@ public final class RepairActions {
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
                 + "keep running go on serving the partitions that they lead.");
-            case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as it has one, a replica "
-                + "that lacks messages can be elected.");
+            case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has a "
+                + "leader, a replica that lacks messages can be elected.");
             case NO_MAJORITY -> {
                 keepStopped(hold, UNTIL_SAFE + "The quorum needs a majority of the voters, but the audit found no intact "
                     + "metadata log of " + who + ".");
@@ -184,8 +184,9 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, give the audit the empty replacement "
-                + "directory and that broker's server.properties. Messages that were only on the old disk then count as lost."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, show that to the audit by adding the "
+                + "broker's new, empty log directory and its server.properties. Messages that were only on the old disk then "
+                + "count as lost."));
         }
     }
 }

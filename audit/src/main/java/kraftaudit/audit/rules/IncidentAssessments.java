@@ -207,7 +207,8 @@ final class IncidentAssessments {
             .map(episode -> episode.trigger().node()).toList();
         add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory available again, with its data and "
             + "under a path in log.dirs.");
-        add(actions, Type.RESTART, withoutDirectory.stream().filter(node -> !needed.contains(node)).toList(),
+        add(actions, Type.RESTART, withoutDirectory.stream()
+            .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList(),
             "Restart Kafka, so that it uses that log directory again.");
         boolean wrongAddress = WrongAddress.of(logs).stream().anyMatch(wrong -> wrong.corrected().isEmpty());
         List<Integer> behind = Stream.concat(nodes(lasting(Episode.Type.OUT_OF_SYNC)).stream(),
@@ -247,8 +248,8 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Check whether Kafka is still running. A process that still runs is frozen or cut off, and needs no start. If the "
-                + "process is gone, look for a kill or a reboot in the logs of the machine or container.");
+            "Check whether Kafka is still running. If so, the node is frozen or cut off from the network, and needs no start. "
+                + "If the process is gone, look for a kill or a reboot in the logs of the machine or container.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

@@ -11,6 +11,7 @@ import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
@@ -127,11 +128,12 @@ public final class IncidentWords {
                 + " for up to " + TimeWords.lasted(longest(incident, reach)) + ", starting at " + TimeWords.second(from));
     }
 
-    /** Nobody is fenced while the quorum has no leader, so an outage can have begun with the quorum's last record. */
+    /** Nobody is fenced without a quorum leader, so an outage that the next leader finds can have begun with the last one. */
     private static Optional<Long> silentSince(Incident incident, Reach outage) {
         long logged = outage.from().orElseThrow().timestamp();
-        return incident.of(Episode.Type.NO_QUORUM_LEADER).stream().map(silence -> silence.began().time())
-            .filter(from -> from < logged && !isCut(incident)).findFirst();
+        return incident.of(Episode.Type.NO_QUORUM_LEADER).stream()
+            .filter(silence -> logged - silence.until(incident.until()).timestamp() <= Absences.FENCED_WITHIN_MS)
+            .map(silence -> silence.began().time()).filter(from -> from < logged && !isCut(incident)).findFirst();
     }
 
     /** For how many milliseconds a partition of an outage can have been in it. */

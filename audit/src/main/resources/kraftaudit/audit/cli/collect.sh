@@ -471,7 +471,7 @@ collect() {
         logs=$(cd -- "$2" && pwd) || return 2
         shift 2
     fi
-    given=$# result=0 notes= settings= empty= reported=
+    given=$# result=0 notes= settings= empty= reported= folder=
     while [ "$given" -gt 0 ]; do
         if [ -f "$1" ] && [ -z "$settings" ] && [ "$# $empty" != '1 ' ]; then
             settings=$1 given=$((given - 1))
@@ -479,6 +479,13 @@ collect() {
             continue
         fi
         [ "$1" != --logs ] || { echo "kraft-audit collect: --logs FOLDER comes first, and only once" >&2; return 2; }
+        if ! (cd -- "$1") 2>/dev/null; then
+            # A node that has lost a disk is the one whose other directories are needed most.
+            failed "$1"
+            shift
+            given=$((given - 1))
+            continue
+        fi
         folder=$(cd -- "$1" && pwd) || return 2
         found=
         for directory in "$folder" "$folder"/* "$folder"/*/*; do
@@ -504,6 +511,7 @@ collect() {
         shift
         given=$((given - 1))
     done
+    [ -n "$folder" ] || return 2
     if [ $# = 0 ]; then
         # The settings and the text logs of a node that was never formatted are still worth an audit.
         [ "$reported" = "$folder" ] || no_log_directory "$folder"

@@ -99,6 +99,23 @@ class CausesTest {
         }
     }
 
+    @Test
+    void aLostQuorumLeadsAndAnEarlierFaultKeepsItsStep() throws Exception {
+        JsonNode audit = audit(input("faults-in-a-row"));
+
+        assertEquals(List.of("DOWN SETTING [2]", "DOWN SETTING [1]"), typedDiagnoses(audit).subList(0, 2));
+        assertHas(first(audit, "cause"), "The quorum has no leader");
+        assertHas(audit.get("plan").toString(), "advertised.listeners");
+    }
+
+    @Test
+    void whatWasOverNeitherExplainsNorDatesALaterOutage() throws Exception {
+        JsonNode audit = audit(input("faults-in-a-row-over"));
+
+        assertHas(typedDiagnoses(audit).toString(), "[OVER SETTING [1]", "OVER FROZEN [2]");
+        assertHas(first(audit, "cause"), "offline for 10 s, starting at 2026-12-28 17:53:04Z");
+    }
+
     /** All three nodes lost power, but the files of node 2 do not show it. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -214,6 +214,16 @@ class CollectTest {
     }
 
     @Test
+    void aDirectoryThatIsGoneDoesNotKeepTheOthersFromBeingCopied() throws Exception {
+        String gone = folder.resolve("gone").toString();
+        Ended ended = collect(List.of("sh"), Samples.folder("snapshots").resolve("node1").toAbsolutePath().toString(), gone);
+
+        assertEquals(1, ended.code());
+        assertEquals(List.of("gone"), unread(folder.resolve("out.tar")));
+        assertEquals(2, collect(List.of("sh"), gone).code());
+    }
+
+    @Test
     void wrongUseIsOneLineAndNoArchive() throws Exception {
         Ended none = collect(List.of("sh"));
         assertEquals(2, none.code());

@@ -285,8 +285,9 @@ public final class Incidents {
             int broker = group.episodes().get(0).trigger().node();
             EpisodeGroup same = lastOfBroker.get(broker);
             boolean failsAgain = flaps.contains(group) && same != null && same.any(intent::isFailure);
-            boolean repeats = failsAgain || group.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
-            if (same != null && repeats && group.from() - same.latestStart() <= Thresholds.SERIES) {
+            Predicate<Episode> lagging = episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK;
+            boolean lagsAgain = lagging.test(group.episodes().get(0)) && same != null && same.any(lagging);
+            if ((failsAgain || lagsAgain) && group.from() - same.latestStart() <= Thresholds.SERIES) {
                 last = same;
                 last.addAll(group);
             } else if (last != null && group.from() <= last.until() + Thresholds.SECOND

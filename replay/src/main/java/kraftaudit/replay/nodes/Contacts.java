@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.FailedCalls.Purpose;
+import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
 /**
@@ -26,7 +27,8 @@ final class Contacts {
     private final List<Call> all;
     private final long end;
 
-    private record Call(int caller, FailedCalls failed) {
+    /** @param logEnd the time of the caller's last line */
+    private record Call(int caller, FailedCalls failed, long logEnd) {
         boolean isToController() {
             return failed.purpose() != Purpose.REPLICATION;
         }
@@ -39,8 +41,13 @@ final class Contacts {
     /** A text log whose time zone is unknown explains nothing. */
     Contacts(TextLogs logs) {
         all = logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent())
-            .flatMap(log -> log.failedCalls().stream().map(failed -> new Call(log.nodeId().getAsInt(), failed))).toList();
+            .flatMap(Contacts::calls).toList();
         end = logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).max().orElse(0);
+    }
+
+    private static Stream<Call> calls(NodeLog log) {
+        long logEnd = log.last().millis();
+        return log.failedCalls().stream().map(failed -> new Call(log.nodeId().getAsInt(), failed, logEnd));
     }
 
     /** The time of the last line in any log. */
@@ -88,6 +95,17 @@ final class Contacts {
         return all.stream().map(Call::failed).filter(failed -> failed.purpose() == Purpose.REPLICATION && failed.peer() == broker)
             .filter(failed -> !failed.timedOut() && failed.first().millis() > from)
             .filter(failed -> Math.min(until, failed.last().millis()) - failed.first().millis() > SENT_AFTER_MS).findFirst();
+    }
+
+    /**
+     * Whether a follower could not connect to a broker when the follower's log or the broker's own ends. Failed calls also stop
+     * when the caller goes down, and that repairs nothing.
+     */
+    boolean stillFailsToReplicateFrom(NodeLog broker) {
+        long brokerEnd = broker.last().millis();
+        return all.stream().filter(call -> call.failed().purpose() == Purpose.REPLICATION && !call.failed().timedOut())
+            .filter(call -> call.failed().peer() == broker.nodeId().getAsInt())
+            .anyMatch(call -> Math.min(brokerEnd, call.logEnd()) - call.failed().last().millis() < Unanswered.RETRY_MS);
     }
 
     /**

@@ -45,9 +45,9 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
         Optional<LogTime> corrected = from.stream().filter(later -> differ(process, later)).findFirst()
             .flatMap(KafkaProcess::ready);
         long until = process.ending().map(ending -> ending.at().millis()).orElse(Long.MAX_VALUE);
+        boolean stands = from.get(from.size() - 1).ending().isEmpty() && contacts.stillFailsToReplicateFrom(log);
         return contacts.failedReplication(node, process.ready().orElseThrow().millis(), until)
-            .filter(calls -> corrected.isPresent()
-                || process.ending().isEmpty() && log.last().millis() - calls.last().millis() < Unanswered.RETRY_MS)
+            .filter(calls -> corrected.isPresent() || stands)
             .map(calls -> new WrongAddress(node, process, corrected, calls));
     }
 

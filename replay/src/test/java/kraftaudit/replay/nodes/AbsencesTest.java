@@ -212,6 +212,9 @@ class AbsencesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         lasts | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused
+        lasts | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused; 11 90 idle
+        lasts | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused; 12 80 start; 12 89 refused; 11 90 idle
+        none  | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused; 12 90 idle; 11 90 idle
         over  | 11 22 other; 11 23 ready; 12 30 refused; 12 34 refused; 11 40 fetch; 11 50 start; 11 51 usual; 11 52 ready
         none  | 11 22 usual; 11 23 ready; 12 30 refused; 12 34 refused
         none  | 11 22 other; 11 23 ready; 12 18 refused; 12 22 refused

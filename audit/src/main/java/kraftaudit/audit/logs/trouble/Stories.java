@@ -55,7 +55,8 @@ public final class Stories {
         }
         return switch (trouble.kind()) {
             case DOWN -> failures(trouble, node);
-            case FAILED_EARLIER -> failures(trouble, node).thenIf(trouble.isRestarted(), "it has since started successfully");
+            case FAILED_EARLIER -> failures(trouble, node).thenIf(trouble.isRestarted(), "the node has since started "
+                + "successfully");
             case BLOCKED -> blocked(trouble, node).then(repeats(events));
             case TAILS_CUT -> tailsCut(events, node);
             case TRUNCATED -> truncated(events, node);
@@ -238,7 +239,7 @@ public final class Stories {
             return Tale.of(what + withError + ": " + wordy.get().type(), "it logged a " + why(ending));
         }
         if (ending.before().isPresent()) {
-            return Tale.of(what + withError + ": " + cause(ending.before().get()), "as a result, " + cause(stated));
+            return Tale.of(what + withError + ": " + cause(ending.before().get()), "Kafka stopped because " + cause(stated));
         }
         return Tale.of(what + (LogWords.isToldByException(stated) ? " with " : withError + ": ") + cause(stated));
     }
