@@ -118,7 +118,7 @@ final class LogsCommand extends CaptureCommand {
                 explain(withoutTimes.get());
                 return ExitCode.NOTHING;
             }
-            pasted = archives.pasted().map(Explanation::find).orElse(List.of());
+            pasted = archives.pasted().filter(Explanation::isExcerpt).map(Explanation::find).orElse(List.of());
             if (found.textLogs().isEmpty()) {
                 throw new NothingFound(input().paths().stream().map(path -> path + ": no text log in it; Kafka writes server.log "
                     + "to the folder logs of its installation, or to standard output in a container").toList());

@@ -40,7 +40,6 @@ public final class Archives implements AutoCloseable {
     /** The PATH that stands for an archive on standard input. */
     private static final Path STANDARD_INPUT = Path.of("-");
     private static final int LONGEST_PASTE = 1 << 14;
-    private static final int MOST_PASTED_LINES = 40;
 
     private Optional<String> pasted = Optional.empty();
 
@@ -147,7 +146,7 @@ public final class Archives implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-            .filter(text -> text.lines().count() <= MOST_PASTED_LINES && text.indexOf(0) < 0);
+            .filter(text -> text.indexOf(0) < 0);
     }
 
     private static boolean isTextLog(Path file) {

@@ -17,6 +17,7 @@ import kraftaudit.replay.cluster.RootException;
 /** What {@code explain} says about a message of Kafka. It never repeats the message, which may hold a secret. */
 public final class Explanation {
     private static final int MOST = 3;
+    private static final int MOST_LINES_OF_EXCERPT = 40;
 
     private Explanation() {
     }
@@ -32,6 +33,11 @@ public final class Explanation {
     public static boolean isMessage(String text) {
         return text.strip().split("\\s+").length > MOST || Pasted.rootException(text).isPresent()
             || text.strip().matches("(?s)[A-Z]+(_[A-Z]+){2,}|.*\\b(ERROR|WARN|FATAL)\\b.*");
+    }
+
+    /** Whether a text is so short that somebody has picked its lines. */
+    public static boolean isExcerpt(String text) {
+        return text.lines().count() <= MOST_LINES_OF_EXCERPT;
     }
 
     /** Whether no line has a time, so that the text cannot show the life of a process. */

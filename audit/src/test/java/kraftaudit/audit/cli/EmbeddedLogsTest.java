@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import kraftaudit.audit.Captures;
 import kraftaudit.written.Samples;
@@ -47,6 +49,40 @@ class EmbeddedLogsTest {
 
     @TempDir
     private Path folder;
+
+    private String logsOf(String text) throws IOException {
+        return Ran.run("logs", Files.writeString(folder.resolve("server.log"), text).toString()).flat();
+    }
+
+    @Test
+    void anUnfinishedEntryDoesNotSwallowLinesInAnotherForm() throws IOException {
+        String unfinished = "[2026-03-02 10:00:00,500] INFO KafkaConfig values:\n\tnode.id = 1\n";
+        String wrapped = (LINE.repeat(300) + HALT).replaceAll("(?m)^.+$", "{\"message\": \"$0\"}");
+
+        CausesTest.assertHas(logsOf(LINE.repeat(600) + unfinished + wrapped), "halted", "not understood");
+    }
+
+    @Test
+    void aHaltWithoutATimeIsFoundAmongOtherLines() throws IOException {
+        CausesTest.assertHas(logsOf(LINE.repeat(20) + HALT.substring(HALT.indexOf("ERROR"))), "halted");
+    }
+
+    @Test
+    void dockersJsonIsReadInsideTheFieldOfAShipper() throws IOException {
+        ObjectMapper json = new ObjectMapper();
+        String export = (LINE.repeat(5) + HALT).lines().map(line -> json.createObjectNode().put("log", line).toString())
+            .map(docker -> json.createObjectNode().put("message", docker) + System.lineSeparator()).collect(Collectors.joining());
+
+        CausesTest.assertHas(logsOf(export), "Node 1 halted at 2026-03-02 10:00:01");
+    }
+
+    @Test
+    void theRefusalOfAnotherProgramsLogSaysWhatToGive() throws IOException {
+        Path log = Files.writeString(folder.resolve("connect.log"),
+            "[2026-03-02 10:00:00,000] INFO Kafka Connect started (org.apache.kafka.connect.runtime.Connect)");
+
+        CausesTest.assertHas(Ran.run("logs", log.toString()).err(), "Kafka Connect", "give the server.log");
+    }
 
     private static String encoded(String form) throws IOException {
         byte[] log = (LINE.repeat(5000) + HALT).getBytes(StandardCharsets.UTF_8);

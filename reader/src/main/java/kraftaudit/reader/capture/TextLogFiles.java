@@ -35,6 +35,10 @@ final class TextLogFiles {
         } catch (IOException unreadable) {
             verdict = Sniffer.Verdict.UNKNOWN;
         }
+        if (verdict == Sniffer.Verdict.SOMETHING_ELSE && file.note().isEmpty()) {
+            return file.as(file.kind(), "it looks like documentation, or the log of another program such as Kafka Connect; "
+                + "give the server.log of a broker or controller");
+        }
         // If only its name can tell, reading it reports what is wrong with it.
         boolean byName = verdict == Sniffer.Verdict.UNKNOWN && file.ownName().matches("(server|controller)\\.log.*");
         return verdict == Sniffer.Verdict.TEXT_LOG || byName ? file.as(FileKind.TEXT_LOG, "") : file;

@@ -119,8 +119,9 @@ public final class Deployments {
         } else if (name.matches("(?s)(.*/)?[^/]*values[^/]*") && !STRUCTURED.matcher(text).find()) {
             throw new NotReadable("Helm values; give the output of `helm template` or `helm get manifest`");
         } else if (MENTIONS_NODE.matcher(text).find()) {
-            throw new NotReadable("settings outside of a Compose service, a pod and a ConfigMap; save the node's variables as "
-                + "kafka.env, or give its server.properties");
+            throw new NotReadable("settings without a whole Compose service, pod or ConfigMap; for an override file, give the "
+                + "output of `docker compose config`; otherwise save the node's variables as kafka.env, or give its "
+                + "server.properties");
         }
     }
 }

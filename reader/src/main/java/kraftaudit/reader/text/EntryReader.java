@@ -228,7 +228,7 @@ public final class EntryReader {
             }
             if (head == null) {
                 notUnderstood += text.isBlank() || ScriptLines.isRoutine(text) ? 0 : 1;
-                head = open == null ? null : Heads.errorWithin(text);
+                head = open == null ? null : Heads.errorWithin(" " + text);
             }
             if (head == null) {
                 return;

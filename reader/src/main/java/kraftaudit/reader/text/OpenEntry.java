@@ -13,6 +13,7 @@ final class OpenEntry {
     private static final int MOST_CAUSES = 32;
     private static final int MOST_FRAMES = 32;
     private static final Pattern JAR = Pattern.compile("\\[kafka(?:_2\\.1[23]|-[a-z-]{1,30})-([0-9][\\w.-]{2,30})\\.jar");
+    private static final Pattern TIME_AND_LEVEL = Pattern.compile(":[0-9]{2}[,.][0-9]{3}\\]? (?:INFO|WARN|ERROR|FATAL) ");
 
     private final Writer writer;
     private final long line;
@@ -29,6 +30,8 @@ final class OpenEntry {
     private int framesText;
     private int framesSearched;
     private boolean inFrames;
+    /** Whether another entry has begun, in a form that is not understood. */
+    private boolean overtaken;
 
     /** @param afterClosedEntry whether the entry before this one named its logger */
     OpenEntry(Writer writer, long line, Head head, Stamp stamp, boolean afterClosedEntry) {
@@ -96,6 +99,10 @@ final class OpenEntry {
         Optional<Thrown> exception = indent == 0 ? Thrown.parse(further) : Optional.empty();
         if (exception.isPresent()) {
             return addException(exception.get(), further.startsWith("Caused by: "));
+        }
+        overtaken |= indent == 0 && TIME_AND_LEVEL.matcher(further).find();
+        if (overtaken) {
+            return false;
         }
         if (!thrown.isEmpty()) {
             // The message of an exception can have several lines.

@@ -30,10 +30,15 @@ abstract class Records implements Line.Source {
     final void add(long number, int step, String writer, String text) {
         Writer named = writer.isEmpty() ? Writer.PLAIN : new Writer("", writer, 0);
         long next = number;
-        for (String line : Wrapped.withoutColours(text).lines().toList()) {
+        for (String line : unwrapped(text).lines().toList()) {
             waiting.add(new Line(next, new Wrapped(named, Stamp.NONE, line, false)));
             next += step;
         }
+    }
+
+    /** A shipper may have passed on the JSON of Docker or journald without parsing it. */
+    private static String unwrapped(String value) {
+        return Wrapped.withoutColours(value.startsWith("{") ? Wrapped.of(value).text() : value);
     }
 
     static boolean namesWriter(String field) {
@@ -41,7 +46,7 @@ abstract class Records implements Line.Source {
     }
 
     static boolean beginsEntry(String value) {
-        Head head = Heads.parse(Wrapped.withoutColours(value).lines().findFirst().orElse(""));
+        Head head = Heads.parse(unwrapped(value).lines().findFirst().orElse(""));
         return head != null && head.stamp().isKnown();
     }
 }

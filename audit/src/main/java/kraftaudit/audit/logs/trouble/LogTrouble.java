@@ -279,7 +279,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     /** Whether a process finished starting after the last of its endings. */
     public boolean isRestarted() {
         LogTime failed = endings.get(endings.size() - 1).at();
-        return node.processes().stream()
+        return failed.isKnown() && node.processes().stream()
             .anyMatch(process -> process.first().compareTo(failed) > 0 && process.ready().isPresent());
     }
 
