@@ -170,8 +170,10 @@ public final class Sources {
         if (!absent.isEmpty()) {
             missing.add(source.words() + " of " + nodes.brief(absent));
         }
+        boolean single = here.size() == 1 && absent.isEmpty();
+        String whose = single ? "1 " + role : share(here.size(), here.size() + absent.size(), role);
         return new Examined(clusterId, source, missing.isEmpty() ? Extent.COMPLETE : Extent.PARTIAL, here,
-            source.words() + " of " + share(here.size(), here.size() + absent.size(), role),
+            source.words() + " of " + whose,
             String.join("; ", missing), missing.isEmpty() ? "" : toAdd);
     }
 

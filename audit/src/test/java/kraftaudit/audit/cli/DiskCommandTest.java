@@ -116,7 +116,7 @@ class DiskCommandTest {
         editNotes(archive, " lock .*", " lock free");
         editNotes(archive, " space .*", " space 9000 4000 5000 /data");
         assertEquals("STARTS", nextStart(partitions(archive)));
-        assertTrue(Ran.run("audit", archive.toString()).flat().contains("free disk space of the only node"));
+        assertTrue(Ran.run("audit", archive.toString()).flat().contains("free disk space of 1 node"));
         editNotes(archive, " space .*", " space 9000 9000 0 /data");
         JsonNode answer = partitions(archive);
         assertEquals("REFUSES", nextStart(answer));

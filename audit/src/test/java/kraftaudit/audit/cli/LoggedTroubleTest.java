@@ -49,7 +49,7 @@ class LoggedTroubleTest {
 
     @Test
     void textLogsAreExaminedOnlyIfTheyAreThere() {
-        assertTrue(Ran.run("audit", FULL_DISK.toString()).flat().contains("text logs of the only node"));
+        assertTrue(Ran.run("audit", FULL_DISK.toString()).flat().contains("text logs of 1 node"));
         Ran without = Ran.run("audit", FULL_DISK.resolve("data").toString());
         assertTrue(without.flat().contains("Not examined text logs") && !without.out().contains("H10"), without.out());
         assertEquals(0, without.code());

@@ -166,7 +166,7 @@ class LogsCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "disk-full | Node 1 halted at 2026-12-25 21:25:42Z: no space left on device. The next 2 starts failed | 1",
+        "disk-full | Node 1 halted at 2026-12-25 21:25:42Z: no space left on device. 2 later starts failed | 1",
         "new-broker-other-id | after this error: the controllers have another cluster id | 1",
         "authorizer-no-super-user | super.users | 1",
         "offsets-rf-3 | there are fewer brokers than its replication factor | 1",

@@ -218,7 +218,7 @@ public final class Stories {
     /** What became of the starts after a halt. */
     private static String laterStarts(List<Ending> endings) {
         boolean once = endings.size() == 2;
-        String starts = once ? "the next start" : "the next " + (endings.size() - 1) + " starts";
+        String starts = once ? "the next start" : English.count(endings.size() - 1L, "later start");
         String error = why(last(endings));
         if (error.equals(why(endings.get(0)))) {
             return starts + " failed the same way";
