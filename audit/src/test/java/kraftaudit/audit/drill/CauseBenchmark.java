@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
@@ -33,22 +34,30 @@ public final class CauseBenchmark {
     private final List<Truth.Injected> injected = new ArrayList<>();
     private int captures;
 
+    /** @param together whether the second fault strikes while the first one lasts */
+    private record Script(List<Injection> faults, boolean together) {
+    }
+
     private CauseBenchmark(Testbed bed, String release, Path prefix) {
         this.bed = bed;
         this.release = release;
         this.prefix = prefix;
     }
 
-    /** Takes a folder, the first port, {@code capture} or {@code further}, two releases with their class paths, and the seeds. */
+    /** Takes a folder, the first port, the kind of campaign, two releases with their class paths, and the seeds. */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[0]).toAbsolutePath();
         List<Installation> releases = List.of(Installation.of(args[3], args[4], folder.resolve("work/" + args[3])),
             Installation.of(args[5], args[6], folder.resolve("work/" + args[5])));
         for (String number : List.of(args).subList(7, args.length)) {
             int seed = Integer.parseInt(number);
-            List<Injection> faults = args[2].equals("further") ? furtherFault(seed) : faults(seed);
+            Script script = switch (args[2]) {
+                case "further" -> new Script(furtherFault(seed), false);
+                case "together" -> new Script(pair(seed), true);
+                default -> new Script(faults(seed), false);
+            };
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                if (play(releases.get(seed % 2), faults, seed, folder, Integer.parseInt(args[1]))) {
+                if (play(releases.get(seed % 2), script, seed, folder, Integer.parseInt(args[1]))) {
                     break;
                 }
             }
@@ -61,6 +70,12 @@ public final class CauseBenchmark {
         return List.of(Injection.FURTHER.get(seed / 2 % Injection.FURTHER.size()));
     }
 
+    /** Any 72 seeds in a row have every pair once. */
+    private static List<Injection> pair(int seed) {
+        int first = seed % Injection.SURVIVABLE.size();
+        return List.of(Injection.SURVIVABLE.get(first), Injection.ON_TOP.get((seed + 2 * first + first / 4) % Injection.ON_TOP.size()));
+    }
+
     private static List<Injection> faults(int seed) {
         List<Injection> all = new ArrayList<>(Injection.CURABLE);
         Collections.shuffle(all, new Random(new SplittableRandom(seed / ROUND).nextLong()));
@@ -69,14 +84,15 @@ public final class CauseBenchmark {
     }
 
     /** Returns false if the run was dropped. */
-    private static boolean play(Installation kafka, List<Injection> faults, int seed, Path folder, int port) throws IOException {
+    private static boolean play(Installation kafka, Script script, int seed, Path folder, int port) throws IOException {
+        List<Injection> faults = script.faults();
         Instant begun = Instant.now();
         Set<Testbed.Need> needs = faults.stream().flatMap(fault -> fault.needs.stream()).collect(Collectors.toSet());
         Path work = Files.createTempDirectory(folder.resolve("work"), seed + "-");
         String outcome;
         boolean kept = true;
         try (Testbed bed = new Testbed(kafka, needs, new Random(new SplittableRandom(seed).nextLong()), work, port)) {
-            kept = new CauseBenchmark(bed, kafka.version(), folder.resolve("%04d".formatted(seed))).run(faults);
+            kept = new CauseBenchmark(bed, kafka.version(), folder.resolve("%04d".formatted(seed))).run(script);
             outcome = kept ? "done" : "dropped, because the cluster was in trouble before the first fault";
         } catch (Exception failure) {
             outcome = "broken off: " + failure;
@@ -86,7 +102,7 @@ public final class CauseBenchmark {
         return kept;
     }
 
-    private boolean run(List<Injection> faults) throws Exception {
+    private boolean run(Script script) throws Exception {
         bed.begin();
         capture(Truth.Phase.HEALTHY);
         routine();
@@ -97,29 +113,58 @@ public final class CauseBenchmark {
             }
             return false;
         }
+        if (script.together()) {
+            together(script.faults().get(0), script.faults().get(1));
+        } else {
+            inTurn(script.faults());
+        }
+        return true;
+    }
+
+    private void inTurn(List<Injection> faults) throws Exception {
         for (Injection fault : faults) {
             if (Injection.REPEATABLE.contains(fault) && bed.random().nextInt(5) == 0) {
-                inject(fault).cure().apply();
+                inject(fault, List.of()).cure().apply();
                 bed.clients.awaitWrites(Clients.partitions().get(0));
             }
-            Saboteur.Damage damage = inject(fault);
+            Saboteur.Damage damage = inject(fault, List.of());
             capture(Truth.Phase.DURING);
             Thread.sleep(LATER_MS);
             capture(Truth.Phase.DURING);
             if (!Injection.LASTING.contains(fault)) {
                 damage.cure().apply();
-                bed.electPreferredLeaders();
-                bed.clients.awaitWrites(Clients.partitions().get(0));
-                bed.clients.awaitInSync();
-                capture(Truth.Phase.AFTER);
+                captureCured();
             }
         }
-        return true;
     }
 
-    private Saboteur.Damage inject(Injection fault) throws Exception {
+    private void together(Injection first, Injection second) throws Exception {
+        Saboteur.Damage earlier = inject(first, List.of());
+        Saboteur.Damage later = inject(second, earlier.rounds().get(0));
+        capture(Truth.Phase.DURING_BOTH);
+        Thread.sleep(LATER_MS);
+        capture(Truth.Phase.DURING_BOTH);
+        // Each cure waits until the cluster is whole, which takes the other one.
+        FutureTask<Void> beside = new FutureTask<>(() -> {
+            later.cure().apply();
+            return null;
+        });
+        new Thread(beside).start();
+        earlier.cure().apply();
+        beside.get();
+        captureCured();
+    }
+
+    private void captureCured() throws Exception {
+        bed.electPreferredLeaders();
+        bed.clients.awaitWrites(Clients.partitions().get(0));
+        bed.clients.awaitInSync();
+        capture(Truth.Phase.AFTER);
+    }
+
+    private Saboteur.Damage inject(Injection fault, List<Integer> spared) throws Exception {
         String time = Instant.now().toString();
-        Saboteur.Damage damage = fault.method.inject(new Saboteur(bed));
+        Saboteur.Damage damage = fault.method.inject(new Saboteur(bed, spared));
         for (List<Integer> nodes : damage.rounds()) {
             injected.add(new Truth.Injected(fault.name(), fault.kind, nodes, time));
         }

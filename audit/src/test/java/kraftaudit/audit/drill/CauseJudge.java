@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.drill.Truth.Injected;
-import kraftaudit.audit.drill.Truth.Phase;
 
 /** Compares the diagnoses of one capture with what was injected. It knows nothing of the product but its JSON. */
 record CauseJudge(Truth truth, List<Said> diagnoses) {
@@ -54,8 +53,7 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
             return Mark.NO_DIAGNOSIS;
         }
         Said first = diagnoses.get(0);
-        List<Injected> faults = truth.faults();
-        List<Injected> leading = truth.phase() == Phase.DURING ? faults.subList(faults.size() - 1, faults.size()) : faults;
+        List<Injected> leading = truth.lasting().isEmpty() ? truth.faults() : truth.lasting();
         if (fitsFaults(first) && leading.stream()
             .anyMatch(fault -> fault.kind().equals(first.kind()) && first.nodes().containsAll(fault.nodes()))) {
             return Mark.RIGHT;
@@ -86,14 +84,19 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
 
     /** Trouble lasts, and no diagnosis says that any does. Doubt is not enough. */
     boolean isFalseAllClear() {
-        return truth.phase() == Phase.DURING && diagnoses.stream().noneMatch(said -> LASTING.contains(said.urgency()));
+        return !truth.lasting().isEmpty() && diagnoses.stream().noneMatch(said -> LASTING.contains(said.urgency()));
+    }
+
+    /** Whether a fault lasts at a node for which the plan has no step. */
+    boolean isNeglected(Set<Integer> inPlan) {
+        return truth.lasting().stream().anyMatch(fault -> !inPlan.containsAll(fault.nodes()));
     }
 
     /** Before any fault, nothing may be reported but doubt. After the cure, nothing may be said to last. */
     boolean isFalseAlarm() {
         return diagnoses.stream().anyMatch(said -> switch (truth.phase()) {
             case HEALTHY -> !said.urgency().equals("UNCERTAIN");
-            case DURING -> false;
+            case DURING, DURING_BOTH -> false;
             case AFTER -> LASTING.contains(said.urgency());
         });
     }

@@ -1,14 +1,17 @@
 package kraftaudit.audit.drill;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,7 +45,8 @@ public final class CauseScore {
         for (Path capture : Stream.of(args).map(Path::of).filter(folder -> Files.exists(folder.resolve(Truth.FILE))).toList()) {
             Truth truth = new ObjectMapper().readValue(capture.resolve(Truth.FILE).toFile(), Truth.class);
             for (Sources sources : Sources.values()) {
-                score.add(capture, sources, new CauseJudge(truth, ask(part(capture, sources), sources)));
+                String command = sources == Sources.TEXT_LOGS ? "logs" : "audit";
+                score.add(capture, sources, truth, Operator.ask(command, part(capture, sources).toString()));
             }
         }
         score.totals.forEach((sources, counts) -> System.out.println(sources + " " + counts));
@@ -66,15 +70,22 @@ public final class CauseScore {
     }
 
     /** Without a metadata log there are no diagnoses. The list of trouble that {@code logs} prints takes their place. */
-    private static List<Said> ask(Path folder, Sources sources) throws IOException {
+    private static List<Said> diagnoses(JsonNode answer, Sources sources) {
         boolean text = sources == Sources.TEXT_LOGS;
         List<Said> answers = new ArrayList<>();
-        Operator.ask(text ? "logs" : "audit", folder.toString()).get(text ? "trouble" : "diagnoses")
+        answer.get(text ? "trouble" : "diagnoses")
             .forEach(entry -> answers.add(text ? Said.ofTrouble(entry) : Said.of(entry)));
         return answers;
     }
 
-    private void add(Path capture, Sources sources, CauseJudge judge) {
+    private static Set<Integer> nodesInPlan(JsonNode answer) {
+        Set<Integer> nodes = new HashSet<>();
+        answer.get("plan").forEach(step -> step.get("nodes").forEach(node -> nodes.add(node.asInt())));
+        return nodes;
+    }
+
+    private void add(Path capture, Sources sources, Truth truth, JsonNode answer) {
+        CauseJudge judge = new CauseJudge(truth, diagnoses(answer, sources));
         boolean healthy = judge.truth().phase() == Truth.Phase.HEALTHY;
         List<String> marks = new ArrayList<>(List.of(healthy ? "HEALTHY" : judge.mark().name()));
         if (judge.isFalseAllClear()) {
@@ -82,6 +93,9 @@ public final class CauseScore {
         }
         if (judge.isFalseAlarm()) {
             marks.add("FALSE_ALARM");
+        }
+        if (sources == Sources.ALL && truth.phase() == Truth.Phase.DURING_BOTH && judge.isNeglected(nodesInPlan(answer))) {
+            marks.add("NEGLECTED");
         }
         if (judge.isMisdated()) {
             marks.add("MISDATED");

@@ -73,6 +73,13 @@ enum Injection {
     static final List<Injection> LASTING = List.copyOf(EnumSet.range(BROKER_LEFT_STOPPED, REASSIGNMENT_THROTTLED));
     static final List<Injection> FURTHER = List.copyOf(EnumSet.range(FOREIGN_VOLUME, MAP_FAILED));
 
+    /** These strike one broker, and can do so while another node is in trouble. */
+    static final List<Injection> ON_TOP = List.of(BROKER_KILLED, BROKER_FROZEN, BROKER_CUT_OFF, DISK_FULL, ONE_OF_TWO_DISKS_FAILS,
+        POWER_LOSS, HEAP_TOO_SMALL, WRONG_LISTENER);
+    /** These leave a cluster that works, so that a second fault can follow. */
+    static final List<Injection> SURVIVABLE = List.of(BROKER_KILLED, LEADER_KILLED, BROKER_FROZEN, LEADER_FROZEN,
+        FOLLOWER_KILLED, READ_ONLY_VOLUME, WRONG_ADVERTISED_ADDRESS, WRONG_AUTHORIZER, NO_INODES);
+
     final String kind;
     final Method method;
     final Set<Testbed.Need> needs;

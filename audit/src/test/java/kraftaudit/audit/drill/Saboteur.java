@@ -32,6 +32,7 @@ final class Saboteur {
 
     private final Testbed bed;
     private final Machines machines;
+    private final List<Integer> spared;
 
     interface Cure {
         void apply() throws Exception;
@@ -47,13 +48,15 @@ final class Saboteur {
         }
     }
 
-    Saboteur(Testbed bed) {
+    /** @param spared the brokers that have a fault already */
+    Saboteur(Testbed bed, List<Integer> spared) {
         this.bed = bed;
+        this.spared = List.copyOf(spared);
         machines = bed.machines;
     }
 
     int broker() {
-        return bed.anyBroker();
+        return bed.any(bed.brokers().stream().filter(node -> !spared.contains(node)).toList());
     }
 
     int leader() throws Exception {
@@ -65,8 +68,8 @@ final class Saboteur {
     }
 
     List<Integer> majority() {
-        int spared = bed.any(machines.layout().controllers());
-        return machines.layout().controllers().stream().filter(node -> node != spared).toList();
+        int survivor = bed.any(machines.layout().controllers());
+        return machines.layout().controllers().stream().filter(node -> node != survivor).toList();
     }
 
     private Damage lasting(List<Integer> nodes, Cure cure) throws InterruptedException {

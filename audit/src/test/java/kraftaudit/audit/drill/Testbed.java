@@ -14,7 +14,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.Machines.Layout;
@@ -42,8 +42,8 @@ final class Testbed implements AutoCloseable {
     private final Set<Need> needs;
     private final Random random;
     private final int basePort;
-    private final Set<Integer> stopped = new TreeSet<>();
-    private final Set<Integer> killed = new TreeSet<>();
+    private final Set<Integer> stopped = new ConcurrentSkipListSet<>();
+    private final Set<Integer> killed = new ConcurrentSkipListSet<>();
 
     /** What a fault requires of the cluster. */
     enum Need {
