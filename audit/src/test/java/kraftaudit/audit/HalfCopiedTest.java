@@ -221,7 +221,7 @@ class HalfCopiedTest {
     @Test
     void anEmptyFolderAndNoMajority() throws Exception {
         copy("reconfiguration", "node1");
-        assertTrue(run(0, "audit", folder).startsWith("UNCERTAIN The last change of the voters may not have been committed"));
+        assertTrue(run(0, "audit", folder).startsWith("UNCERTAIN The last voter change may not have been committed"));
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);

@@ -55,7 +55,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return "There is no metadata to recover from.";
         }
         if (history().copy(copy.get()).isEmpty()) {
-            return "Do NOT use this metadata log. It began when the quorum was formatted again.";
+            return "Do NOT use this metadata log. It is the new one, created when the quorum was reformatted.";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";
@@ -79,7 +79,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
             .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
         if (!doubts.isEmpty() && StoppedAnswer.of(history()).isPresent()) {
-            doubts.add("If Kafka was stopped everywhere when you copied the files, add --stopped to learn more.");
+            doubts.add("If all nodes were stopped when you copied the files, add --stopped so that the audit can prove more.");
         }
         Undecided.unused(history()).ifPresent(why -> doubts.add("--high-watermark " + why + "."));
         if (cut) {

@@ -35,7 +35,8 @@ final class ClusterFacts {
         List<Term> terms = Histories.of(analysis).terms();
         if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
             return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
-                .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the log begins"));
+                .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the oldest "
+                    + "record in the files"));
         }
         Term last = terms.get(terms.size() - 1);
         boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();

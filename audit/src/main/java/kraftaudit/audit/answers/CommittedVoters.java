@@ -71,7 +71,7 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         }
         boolean checkpoint = record.get().kind() == Cause.Kind.CHECKPOINT;
         if (checkpoint && !main.held().isEmpty() && span.from() <= main.held().startOffset()) {
-            return "proven since the log begins";
+            return "proven, and unchanged throughout the log";
         }
         if (brief) {
             return "proven" + (checkpoint ? " by a checkpoint" : When.text(", last set at ", record.get().timestamp()));

@@ -36,7 +36,7 @@ final class Doubts {
         Unread.sentence(findings).ifPresent(unread -> doubts.add(Assessment.of(Urgency.AT_RISK, Unread.RULE, unread)
             .as(Assessment.Role.CAUSE)));
         last.change().filter(change -> change.status() == Status.UNPROVEN).ifPresent(change -> doubts.add(
-            Assessment.of(Urgency.UNCERTAIN, change, "The last change of the voters may not have been committed.")
+            Assessment.of(Urgency.UNCERTAIN, change, "The last voter change may not have been committed.")
                 .because(VoterChangeWords.written(change))
                 .at(change.appended().timestamp())));
         BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, leader,
@@ -87,8 +87,9 @@ final class Doubts {
                 + "partition folders to *-stray.")
                 .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
-            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but lacks the metadata "
-                + "of " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
+            return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs files from a majority of the voters, but has no "
+                + "metadata log from " + controllers
+                + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing).needs(copyOrRecover);
         }
         return Assessment.of(Urgency.AT_RISK, MAJORITY, "The audit has no controller's files, so it cannot tell whether the "
             + "quorum still works.").as(Assessment.Role.CAUSE).about(missing)

@@ -28,7 +28,7 @@ final class VoterChangeWords {
         Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
         return subject(change) + " was lost, because "
             + next.map(leader -> "controller " + leader.id() + " became leader").orElse("the quorum went on")
-            + " without that change.";
+            + " without having received that change.";
     }
 
     /** Such as {@code The addition of controller 4}. */

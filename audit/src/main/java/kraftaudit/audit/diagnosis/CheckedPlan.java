@@ -28,7 +28,7 @@ final class CheckedPlan {
     }
 
     private static Action hold(Nodes nodes, Gate.Objection objection) {
-        String partitions = Names.some(objection.losses().stream().map(Loss::partition));
+        String partitions = Names.partitions(objection.losses().stream().map(Loss::partition));
         List<Integer> brokers = objection.losses().stream().map(Loss::broker).distinct().sorted().toList();
         String reason = switch (objection.flaw()) {
             case LOSES -> "the steps that were found could lose messages of " + partitions;

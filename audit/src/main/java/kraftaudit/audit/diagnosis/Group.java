@@ -156,8 +156,11 @@ final class Group {
         if (!same) {
             return nodes + Names.verb(count, "has", "have") + " a similar problem";
         }
-        return urgency == Urgency.ACT_NOW ? "the same goes for " + nodes
-            : nodes + Names.verb(count, "is", "are") + " affected too";
+        return switch (urgency) {
+            case ACT_NOW -> "the same goes for " + nodes;
+            case DOWN, AT_RISK -> nodes + Names.verb(count, "has", "have") + " the same problem";
+            case LOST, OVER, UNCERTAIN -> "this also happened on " + nodes;
+        };
     }
 
     private static List<String> why(List<Assessment> all) {

@@ -194,11 +194,11 @@ final class QuorumFaults {
                 "Two changes came in quick succession while the leader was stalled. The second can undo the first.", review);
             case "V17" -> new Fault("The log shows " + scene.leaderName() + " changing other voters as soon as it became leader.",
                 NOT_KAFKA, review, scene.dump());
-            case "V22" -> new Fault("The voters were set by hand " + scene.place() + ", and not by a leader.",
+            case "V22" -> new Fault("Someone set the voters by editing the log directly, " + scene.place() + ".",
                 "That is how a quorum is recovered after it has lost its majority. Such a recovery keeps one node's log, and "
-                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "If you recovered "
-                    + scene.votersName() + " yourself, keep the recovery's manifest.json with your records. Otherwise find out "
-                    + "who replaced the metadata log."));
+                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "Find out who replaced the "
+                + "metadata log of " + scene.votersName() + ". If you did that yourself with `kraft-audit recover`, keep the "
+                + "manifest.json that it wrote as evidence."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -249,13 +249,13 @@ final class QuorumFaults {
 
     private static String checkFails(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        return provisional ? "The provisional cluster id check fails: " : "The cluster id check fails: ";
+        return provisional ? "The provisional KIP-1262 check fails: " : "The cluster id check fails: ";
     }
 
     private static Action checkBuild(Scene scene) {
-        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka runs. No release up to 4.4 writes the "
-            + "cluster id record (KIP-1262), so the audit has to assume how it is stored. If your build stores it differently, "
-            + "see `kraft-audit explain profile`. Otherwise report this as a bug in the build.");
+        return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka is running. No release up to 4.4 writes "
+            + "the cluster id record (KIP-1262), so the audit has to assume the record's format. If your build uses another "
+            + "format, see `kraft-audit explain profile`. Otherwise report this as a bug in the build.");
     }
 
     private static Fault ofClusterId(Scene scene) {
@@ -266,8 +266,8 @@ final class QuorumFaults {
             + "quorum.");
         return switch (scene.finding().ruleId()) {
             case "M10" -> new Fault(fails + "the cluster id record is missing, although this metadata.version requires it.",
-                "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts this "
-                    + "version as an unstable feature, but never writes the record.", build, keepId);
+                "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts "
+                    + "this metadata.version as an unstable feature, but never writes the record.", build, keepId);
             case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",
                 "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
                 keepId);

@@ -29,6 +29,26 @@ final class RuleDefaults {
         "N13", CauseKind.SETTING,
         "N16", CauseKind.SETTING,
         "D01", CauseKind.DISK_FULL);
+    /** For findings whose own messages are about bytes and fields. Each takes the name of the node. */
+    private static final Map<String, String> HEADLINES = Map.ofEntries(
+        Map.entry("F02", "A file of %s changed while the audit was reading it."),
+        Map.entry("F03", "The metadata log of %s is damaged: a batch fails its checksum."),
+        Map.entry("F04", "The metadata log of %s is damaged: a batch has an invalid header."),
+        Map.entry("F05", "The metadata log of %s is damaged: a segment ends in the middle of a batch."),
+        Map.entry("F06", "The metadata log of %s is damaged: a segment ends in zeros."),
+        Map.entry("F07", "A metadata record of %s cannot be decoded."),
+        Map.entry("F09", "The metadata of %s contains a batch that KRaft would not have written."),
+        Map.entry("F10", "The name of a metadata segment of %s does not match its first offset."),
+        Map.entry("F13", "A metadata segment of %s is empty, although it should contain records."),
+        Map.entry("O01", "The metadata log of %s skips or repeats some offsets."),
+        Map.entry("C01", "The beginning of the metadata log of %s is gone, and no checkpoint replaces it."),
+        Map.entry("C02", "A metadata checkpoint of %s is incomplete or damaged."),
+        Map.entry("C06", "A checkpoint of %s goes beyond the end of its metadata log."),
+        Map.entry("C09", "A metadata checkpoint of %s ends in the middle of a batch."),
+        Map.entry("I02", "The quorum-state file of %s is damaged."),
+        Map.entry("I03", "The leader-epoch-checkpoint file in the metadata log of %s is damaged."),
+        Map.entry("I05", "The files of %s do not include meta.properties."),
+        Map.entry("I06", "The files of %s do not include quorum-state."));
     private static final Set<String> SETTLED_BY_RECOVERY = Set.of("H07", "H08", "N02", "N03");
 
     private RuleDefaults() {
@@ -50,12 +70,13 @@ final class RuleDefaults {
     static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
         return switch (finding.ruleId()) {
+            case "F01" -> Optional.of(new Headline("The audit is incomplete, because it could not read all of "
+                + finding.subject() + ".", FindingWords.found(finding)));
             case "F14" -> Optional.of(new Headline("The files of " + scene.nodeName() + (finding.severity() == Severity.NOTE
                 ? " may lack" : " lack") + " part of its metadata log.",
                 FindingWords.found(finding)));
-            case "C06" -> Optional.of(new Headline("A checkpoint of " + scene.nodeName() + " goes beyond the end of its "
-                + "metadata log.", scene.evidence()));
-            default -> Optional.empty();
+            default -> Optional.ofNullable(HEADLINES.get(finding.ruleId()))
+                .map(words -> new Headline(words.formatted(scene.nodeName()), scene.evidence()));
         };
     }
 

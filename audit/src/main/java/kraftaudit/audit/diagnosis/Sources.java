@@ -109,7 +109,7 @@ public final class Sources {
         List<String> unused = logs.files().stream().filter(file -> !file.hasMuchUnread() && file.failure().isEmpty())
             .map(TextLogs.FileRead::name).filter(name -> !used.contains(name)).toList();
         if (!unused.isEmpty()) {
-            limits.add(UnusedSettings.some(unused) + " (no line could be matched to a node of this cluster)");
+            limits.add(UnusedSettings.some(unused) + " (the audit could not tell which node wrote the lines)");
         }
         Examined read = ofNodes(Source.TEXT_LOGS, nodes.all(), "node", here, limits,
             here.containsAll(nodes.all()) ? "" : "each node's server.log");

@@ -59,9 +59,9 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka cannot keep. In the command, set OLD to a backup folder. Consumers will no "
-            + "longer see these messages. The file offsets.csv lists them as SAVED. You can read them from the backup with "
-            + "kafka-dump-log.sh --print-data-log, and produce them again later.";
+        String text = "Save the messages that Kafka would discard at the start. In the command, set OLD to a backup folder. "
+            + "Consumers will not see the saved messages until you produce them again. They are marked SAVED in offsets.csv, "
+            + "and kafka-dump-log.sh --print-data-log prints them from the backup.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
         }
@@ -80,7 +80,7 @@ public final class RepairActions {
                 ? "the affected topic." : "the affected topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
-            "Block Kafka from starting until the repair is in place."
+            "Block Kafka from starting by accident while the repair is under way."
             + (controllers.size() > 1 ? " Run the command on each of them before you go on." : ""), List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
@@ -124,8 +124,8 @@ public final class RepairActions {
                 keepStopped(hold, UNTIL_SAFE + "After a crash, Kafka may elect a replica that has lost messages.");
                 askForLogs(hold.nodes());
             }
-            case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Brokers that "
-                + "keep running go on serving the partitions that they lead.");
+            case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Running brokers "
+                + "will keep serving their partitions in the meantime.");
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has a "
                 + "leader, a replica that lacks messages can be elected.");
             case NO_MAJORITY -> {
@@ -184,9 +184,9 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, show that to the audit by adding the "
-                + "broker's new, empty log directory and its server.properties. Messages that were only on the old disk then "
-                + "count as lost."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, give the audit that broker's "
+                + "server.properties and its new, empty log directory. The audit will then treat messages that were only on the "
+                + "old disk as lost."));
         }
     }
 }

@@ -33,7 +33,7 @@ final class ChangedAddresses {
                 + " with a new value for advertised.listeners, and the other brokers could not connect to it";
             List<Integer> ids = List.of(wrong.node());
             List<String> since = wrong.corrected().stream()
-                .map(time -> "The setting was changed again no later than " + LogWords.time(time) + ".").toList();
+                .map(time -> "By " + LogWords.time(time) + ", the node had been restarted with a different value.").toList();
             Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, IncidentWords.sentence(found))
                 .because(since).joining(symptoms(input.analysis(), wrong)).as(Assessment.Role.CAUSE).about(ids)
                 .at(wrong.process().first().millis()).blaming(new Blame(CauseKind.SETTING, ids))

@@ -73,7 +73,7 @@ public final class CheckpointWords {
     private static String against(String other, String lacks, CheckpointComparison comparison) {
         List<String> parts = new ArrayList<>();
         part(lacks, comparison, Action.DELETED, "", parts);
-        part("has ", comparison, Action.CREATED, " that " + other + " does not have", parts);
+        part("has entries that " + other + " does not have (", comparison, Action.CREATED, ")", parts);
         part("has other values than " + other + " for ", comparison, Action.CHANGED, "", parts);
         return String.join(", and ", parts)
             + (comparison.count() > comparison.differences().size() ? " (" + comparison.count() + " differences in all)" : "");

@@ -57,17 +57,18 @@ final class EndRules {
                 .filter(phase -> phase.broker() == broker && phase.phase() == Broker.Phase.UNREGISTERED)
                 .map(Health.BrokerPhase::from).reduce((earlier, later) -> later);
             String found = Names.count(partitions.size(), "partition") + Names.verb(partitions.size(), "has", "have")
-                + " a replica on broker " + broker + ", which no longer exists: " + Names.some(partitions.stream());
+                + " a replica on broker " + broker + ", which no longer exists";
+            String which = Names.partitions(partitions.stream());
             Assessment assessment = Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, broker), IncidentWords.sentence(found))
                 .about(List.of(broker)).affecting(partitions).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of(broker)))
                 .at(removal.map(Origin::timestamp).orElse(-1L))
                 .because(removal.map(at -> "The broker was unregistered at " + TimeWords.second(at.timestamp())
                     + " (metadata offset " + at.offset() + ").").stream().toList())
-                .because("Kafka does not move replicas by itself, so these partitions stay under-replicated.")
+                .because("Kafka does not move replicas by itself, so " + which + " will stay under-replicated.")
                 .needs(Action.of(Action.Type.ADMINISTER, "Move the replicas of broker " + broker + " to other brokers with "
                     + "kafka-reassign-partitions.sh, or add a broker with that id."));
             verdict.broken(Severity.IRREGULAR, removal.map(at -> HealthRules.where(input.cluster(), at)).orElse(Where.nowhere()),
-                "", "", found, List.of(assessment));
+                "", "", found + ": " + which, List.of(assessment));
         });
     }
 
@@ -78,7 +79,7 @@ final class EndRules {
         if (throttled.partitions().isEmpty()) {
             return;
         }
-        String found = "the reassignment of " + Names.some(throttled.partitions().stream()) + " is throttled to "
+        String found = "the reassignment of " + Names.partitions(throttled.partitions().stream()) + " is throttled to "
             + Names.count(throttled.rate(), "byte") + " a second";
         List<Object> stuck = analysis.unplanned().stream().filter(incident -> incident.type() == Incident.Type.STUCK_REASSIGNMENT)
             .map(Object.class::cast).toList();
@@ -164,7 +165,7 @@ final class EndRules {
     private static void reportAway(Nodes nodes, NodeHistory node, Absence absence, Verdict verdict) {
         List<Integer> ids = List.of(node.id());
         String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
-            + ", and has not followed the metadata log since " + TimeWords.second(absence.from());
+            + ", and has not fetched the metadata log since " + TimeWords.second(absence.from());
         Action next = absence.isUnheard() ? Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()))
             : node.liveness().isKnownDown() ? Action.start(ids) : askWhetherRunning(node);
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(

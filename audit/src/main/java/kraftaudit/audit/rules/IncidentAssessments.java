@@ -18,7 +18,6 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
-import kraftaudit.audit.words.ChangeSentences;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
@@ -32,6 +31,8 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Notice;
 import kraftaudit.replay.nodes.WrongAddress;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ConfigResource;
+import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Entity;
 
 /** How urgent an incident is, and what it needs. All findings about one incident share it as their root cause. */
@@ -159,8 +160,8 @@ final class IncidentAssessments {
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
         if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began a few seconds before the time shown, because Kafka waits 9 s by default before it fences "
-                + "a silent broker.");
+            why.add("The trouble really began a few seconds earlier, because Kafka only fences a silent broker after a timeout "
+                + "(9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ", when "
@@ -168,10 +169,17 @@ final class IncidentAssessments {
         }
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
             Change change = incident.before().get(0);
-            why.add("A setting changed " + TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
-                + " before the trouble began, which may be unrelated (" + ChangeSentences.of(change) + ").");
+            List<String> keys = change.differences().stream().map(Difference::attribute).toList();
+            why.add("Someone changed " + Names.some(keys.stream()) + " on " + resource(change) + " about "
+                + TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
+                + " before the trouble began. That may be a coincidence.");
         }
         return why;
+    }
+
+    private static String resource(Change change) {
+        boolean ofAll = change.entity().resource().filter(ConfigResource.ALL_BROKERS::equals).isPresent();
+        return ofAll ? "all brokers" : change.entity().name();
     }
 
     /** While an outage lasts, the partitions that are back do not count. */
@@ -205,8 +213,8 @@ final class IncidentAssessments {
         List<Integer> withoutDirectory = incident.episodes().stream()
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
             .map(episode -> episode.trigger().node()).toList();
-        add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory available again, with its data and "
-            + "under a path in log.dirs.");
+        add(actions, Type.CHECK, withoutDirectory, "Bring the failed log directory back with its data, at a path that is listed "
+            + "in log.dirs.");
         add(actions, Type.RESTART, withoutDirectory.stream()
             .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList(),
             "Restart Kafka, so that it uses that log directory again.");

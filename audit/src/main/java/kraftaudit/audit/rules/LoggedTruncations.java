@@ -108,6 +108,6 @@ final class LoggedTruncations {
             .filter(episode -> episode.isFailure() && episode.lasts() && episode.from().timestamp() <= time)
             .map(Episode::node).filter(node -> node != part.trouble().node().nodeId().orElse(-1)).toList();
         return down.isEmpty() ? List.of() : List.of(Action.of(Action.Type.SAVE, down, "Copy the log directories before the next "
-            + "start, because they may still have the messages that other replicas dropped."));
+            + "start, because they may still contain messages that the other replicas dropped."));
     }
 }

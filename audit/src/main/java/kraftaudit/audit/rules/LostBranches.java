@@ -70,8 +70,8 @@ final class LostBranches {
     /** The commands come in the order main branch, other branch. */
     private static Action choose(Analysis analysis, Branch other, String words) {
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each command shows what that choice would lose, and "
-            + "how to save the messages of lost topics.");
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each command shows what you would lose by keeping that "
+            + "side, and how to save the affected messages.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
             String copy = Stream.concat(side.holders().stream(), side.copies().stream()).findFirst().orElse("COPY");
             recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
@@ -118,8 +118,8 @@ final class LostBranches {
             }
         }
         if (!weaker.controllers().isEmpty()) {
-            assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. When the two sides "
-                + "meet, one of them discards its records or crashes."));
+            assessment = assessment.needs(Action.of(Action.Type.STOP, weaker.controllers(), "Stop Kafka now. If the two sides "
+                + "reconnect, one of them discards its records or crashes."));
         }
         return assessment.needs(Action.of(Action.Type.HOLD,
                 "Do not start any node that is down, and keep all the files that you copied."))
@@ -147,12 +147,13 @@ final class LostBranches {
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
             .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + " (metadata offset "
                 + change.offset() + "). The files of " + Copies.owners(analysis, change.holders())
-                + " still contain it, so never recover the quorum from them. Kafka drops the change at the next restart.");
+                + " still contain the lost change, so do not use those files to recover the quorum. Kafka discards the change "
+                + "there at the next start.");
         return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, howToRepeat(change)));
     }
 
     private static String howToRepeat(Transition change) {
-        String repeat = "If you still want that change of the voters, repeat it with kafka-metadata-quorum.sh";
+        String repeat = "If you still want that voter change, repeat it with kafka-metadata-quorum.sh";
         if (!change.onlyAdded().isEmpty()) {
             return repeat + " add-controller on " + Names.nodes("controller", change.onlyAdded()) + ".";
         }
@@ -165,8 +166,8 @@ final class LostBranches {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("A new metadata log was begun with the same cluster id, and Kafka cannot tell it from the old one. A node "
-                + "loses its old metadata once the new log has caught up with the old one.")
+            .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. Once the "
+                + "new log has grown as long as the old one, the old metadata is overwritten.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + owner + "."))

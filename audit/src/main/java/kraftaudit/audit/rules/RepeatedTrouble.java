@@ -80,9 +80,9 @@ final class RepeatedTrouble {
         if (reach == Reachability.RESTORED) {
             return assessment;
         }
-        return assessment.saying(assessment.summary() + " Nothing shows that the other nodes can reach "
+        return assessment.saying(assessment.summary() + " The files do not show whether the other nodes can reach "
             + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
-            .because("A node can look healthy even though a firewall blocks its incoming connections.");
+            .because("A firewall may still be blocking its incoming connections, even if the node looks healthy.");
     }
 
     private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {

@@ -86,8 +86,13 @@ final class UncleanElections {
 
     private String which(List<Episode> elections) {
         List<String> partitions = partitions(elections);
-        return partitions.size() == 1 ? "partition " + partitions.get(0) : Names.count(partitions.size(), "partition")
-            + " of " + Names.topics(Reach.of(elections, incident.until()));
+        if (partitions.size() == 1) {
+            return "partition " + partitions.get(0);
+        }
+        Reach reach = Reach.of(elections, incident.until());
+        int topics = reach.topics().size();
+        return Names.count(partitions.size(), "partition") + (topics > 2 ? " in " + Names.count(topics, "topic")
+            : " of " + Names.topics(reach));
     }
 
     private static String unclean(List<Episode> elections) {

@@ -49,7 +49,7 @@ final class UseChecks {
 
     private static void authorizer(Values values) throws Stop {
         require(!values.text(AUTHORIZER).orElse("").matches("kafka\\.security\\.(authorizer\\.Acl|auth\\.SimpleAcl)Authorizer"),
-            AUTHORIZER, AUTHORIZER + " names the authorizer for ZooKeeper, but KRaft needs "
+            AUTHORIZER, AUTHORIZER + " is set to the ZooKeeper authorizer, but KRaft needs "
                 + "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     }
 

@@ -10,6 +10,7 @@ import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.state.Entity;
 
 /** The replicas of one broker, each with its partition. */
@@ -49,7 +50,7 @@ final class BrokerRows {
     }
 
     static String names(List<Replica> some) {
-        return Problem.some(some.stream().map(Replica::partition));
+        return Names.partitions(some.stream().map(Replica::partition));
     }
 
     /** Gives a folder the id of the topic of its name, if there is one. */

@@ -84,7 +84,7 @@ final class CrashChecks {
             boolean down = nodes.liveness(broker).isKnownDown();
             boolean certain = down && losses.stream().anyMatch(loss -> committedBeyond(loss) > 0);
             String what = (down ? "" : "if it is down, ") + "it can become the leader of "
-                + Names.some(partitions(losses).stream())
+                + Names.partitions(partitions(losses).stream())
                 + " without all messages, and the other replicas would then discard them";
             Assessment part = found.isEmpty() ? diagnosis() : detail(broker);
             found.add(Problem.of(RULE, certain ? Effect.LOSES : Effect.ENDANGERS, analysis.replicas().node(broker).orElseThrow(),
@@ -119,16 +119,16 @@ final class CrashChecks {
         String order = "Do not start " + nodes.name(down) + " yet";
         String condition = "";
         if (waiting) {
-            order = "Do not let the quorum form yet";
+            order = "Do not start any more controllers yet";
         } else if (!unsure.isEmpty() && !known.isEmpty() && onlyUncopied) {
             order = "Do not start " + nodes.name(known) + " yet, nor " + nodes.name(unsure)
                 + (unsure.size() == 1 ? " if it is down" : " if they are down");
         } else if (!unsure.isEmpty()) {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet";
-            condition = down.size() == 1 ? "If it was running when you copied its files, skip this whole plan."
-                : "If they were all running when you copied their files, skip this whole plan. If only some were down, repeat "
-                    + "the audit with --stopped=IDS, where IDS lists the stopped nodes.";
+            condition = down.size() == 1 ? "This plan assumes that it is down. If it is running, you do not need the plan."
+                : "This plan assumes that they are all down. If they are all running, you do not need it. If only some are "
+                    + "down, repeat the audit and list those nodes with --stopped=IDS.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
@@ -213,12 +213,12 @@ final class CrashChecks {
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
         Assessment assessment = doNotStart(losses, "a start may lose messages in "
             + Names.count(partitions(losses).size(), "partition") + ".")
-            .because("Kafka may elect a leader that has lost messages. To check for that, the audit needs to know where the "
-                + "partition logs end on " + nodes.name(unseen) + ".")
+            .because("Kafka may elect a leader that has lost messages. To rule that out, the audit needs the exact log end "
+                + "offsets of the partitions on " + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
         return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
-            "it can become the leader of " + Names.some(partitions(losses).stream()) + ", and the copies do not show where the "
-                + "logs end on " + nodes.name(unseen), List.of(), Optional.of(assessment)));
+            "it can become the leader of " + Names.partitions(partitions(losses).stream()) + ", and the copies do not show "
+                + "where the logs end on " + nodes.name(unseen), List.of(), Optional.of(assessment)));
     }
 
     /** A crash can erase its own signs, and the files then look like those of running nodes. */

@@ -44,7 +44,7 @@ final class EarlierRepairs {
 
     private static Problem done(Analysis analysis, Event.ProducerIds mark) {
         String what = "kraft-audit repaired the metadata log after the crash at "
-            + TimeWords.second(mark.at().timestamp()) + " (see epoch " + mark.at().epoch() + ")";
+            + TimeWords.second(mark.at().timestamp()) + " (in leader epoch " + mark.at().epoch() + ")";
         Assessment assessment = Assessment.of(Urgency.OVER, mark, what + ".").at(mark.at().timestamp())
             .because("The repair let only complete replicas lead. Kafka may call the first elections after it unclean, but they "
                 + "lose nothing.");

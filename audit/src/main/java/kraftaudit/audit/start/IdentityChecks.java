@@ -227,8 +227,8 @@ final class IdentityChecks {
         if (settings.nodeId().isPresent() && settings.nodeId().getAsInt() != node.id()) {
             refuses("its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has " + node.id(),
                 Action.of(Type.CHANGE_SETTING, "Set node.id=" + node.id()
-                    + " in its settings, or give the new node id its own disks. Do not change meta.properties, because the "
-                    + "broker would then abandon its partition folders."));
+                    + " in its settings, or use empty disks if the new id is intended. Do not change meta.properties, because "
+                    + "the broker would then abandon its partition folders."));
         }
         List<String> configured = node.node().configured();
         node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)

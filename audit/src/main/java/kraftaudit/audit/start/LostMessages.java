@@ -15,6 +15,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.MessageCount;
@@ -96,7 +97,7 @@ final class LostMessages {
             return Optional.empty();
         }
         List<String> names = earlier.stream().map(Replica::partition).distinct().toList();
-        String what = "in an earlier capture, batches of " + Problem.some(names.stream()) + " lie behind a hole in a log. "
+        String what = "in an earlier capture, batches of " + Names.partitions(names.stream()) + " lie behind a hole in a log. "
             + "A start discards those, so their messages are lost unless another replica had them";
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE + " hole", IncidentWords.sentence(what)).affecting(names)
             .shownBy(earlier.stream().map(Replica::place).toList())
@@ -136,7 +137,7 @@ final class LostMessages {
             return Optional.empty();
         }
         List<String> names = losses.stream().map(loss -> loss.outlook().name()).toList();
-        String what = "committed messages of " + Problem.some(names.stream()) + " are lost";
+        String what = "committed messages of " + Names.partitions(names.stream()) + " are lost";
         List<String> ranges = losses.stream().map(LostMessages::range).toList();
         String summary = IncidentWords.sentence(what + (ranges.size() <= NAMED ? ": " + String.join("; ", ranges) : ""));
         Assessment assessment = Assessment.of(Urgency.LOST, RULE + " lost", summary).affecting(names)

@@ -97,10 +97,10 @@ final class MessageChecks {
             && rows.outlook(one).best(Replica::isServed).filter(best -> best.holdsMoreThan(one)).isEmpty()
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
-            "it would lead " + BrokerRows.names(alone) + " with an empty log, and the audit found the messages nowhere else",
+            "it would lead " + BrokerRows.names(alone) + " with an empty log, and no other copy of the messages was found",
             Action.of(Type.CHECK, "Look for the missing partition folders on the node, on its other disks and on the other "
-                + "replicas, and repeat the audit with what you find. Go on only if they are gone for good, because new messages "
-                + "will reuse the lost offsets."));
+                + "replicas, and repeat the audit with what you find. Continue only if the folders are gone for good. Once the "
+                + "broker starts, new messages will reuse the lost offsets."));
     }
 
     private boolean hasLostDirectory(Replica replica) {
@@ -139,7 +139,7 @@ final class MessageChecks {
     }
 
     private void startsEmpty(Why why, List<Replica> spare) {
-        String loss = (spare.size() == 1 ? "partition " : "partitions ") + BrokerRows.names(spare)
+        String loss = (spare.size() == 1 ? "partition " : "") + BrokerRows.names(spare)
             + " would start empty and lose " + count(spare);
         String places = Problem.some(spare.stream().map(Replica::place));
         String cause = switch (why) {

@@ -68,7 +68,7 @@ final class MissingMessages {
         }
         MissingMessages missing = analysis.derived(MissingMessages.class, MissingMessages::examined);
         return Stream.of(missing.problem(missing.committed, Urgency.LOST,
-            "committed messages%s are missing from every audited disk"),
+            "committed messages%s are missing from every disk that was examined"),
             missing.problem(missing.ifCrashed, Urgency.UNCERTAIN,
                 "committed messages%s are missing, unless the broker was copied while it ran"),
             missing.problem(missing.inGaps, Urgency.UNCERTAIN,
@@ -155,7 +155,7 @@ final class MissingMessages {
         }
         List<String> names = List.copyOf(losses.keySet());
         List<Replica> folders = names.stream().map(witnesses::get).filter(Objects::nonNull).toList();
-        String what = clause.formatted(" of " + Names.some(names.stream()));
+        String what = clause.formatted(" of " + Names.partitions(names.stream()));
         String offsets = OffsetWords.all(losses);
         String summary = names.size() <= NAMED ? clause.formatted("") + ": " + offsets : what;
         Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(summary)).affecting(names)
@@ -183,8 +183,8 @@ final class MissingMessages {
             return Optional.empty();
         }
         List<String> names = List.copyOf(openTransactions.keySet());
-        String what = Names.some(names.stream()) + Names.verb(names.size(), "ends", "end") + " in an open transaction, whose "
-            + "commit marker may have been lost in the crash";
+        String what = Names.partitions(names.stream()) + Names.verb(names.size(), "ends", "end") + " in an open transaction, "
+            + "whose commit marker may have been lost in the crash";
         String offsets = names.stream().map(name -> name + " from offset " + openTransactions.get(name))
             .collect(Collectors.joining("; "));
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, MissingMessages.class, what + ".").affecting(names)

@@ -54,26 +54,28 @@ public final class AbsenceWords {
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
         Optional<LogLine> reported = absence.reported().map(LogEvent::line);
         if (absence.isCausedByLeader()) {
-            return calls.map(line -> "The calls of several nodes to " + names.apply(List.of(absence.culprit())) + " timed out ("
+            return calls.map(line -> "Requests from several nodes to " + names.apply(List.of(absence.culprit())) + " timed out ("
                 + line + ").");
         }
         return switch (absence.cause()) {
             case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. A "
                 + "reformatted disk would look the same.");
             case DISK_RESTORED -> reported.map(line -> log + " shows a clean shutdown, but the next start found no "
-                + "clean-shutdown file (" + line + "). That also happens if the data is moved without its hidden files.");
+                + "clean-shutdown file (" + line + "). That file also goes missing if someone moves the data and leaves the "
+                + "hidden files behind.");
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
                 + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition lacked its newest messages")
                 + " (" + event.line() + ").");
             case KILLED -> Optional.of(log + ofKill(absence) + " A power loss can look the same.");
             case FROZEN -> Optional.of(absence.lasts()
-                ? "The process of " + node + " still exists, but it has neither logged nor fetched anything since then."
+                ? "The process of " + node + " still exists, but it has not logged or fetched anything since it froze."
                 : "A broker that is cut off logs its failed heartbeats, but " + node + " logged none until it was back.")
                 .filter(any -> reported.isEmpty()).or(() -> reported.map(line -> log + " shows when it resumed (" + line
                     + ")."));
-            case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but calls between it and other "
-                + "nodes failed (" + line + ")") + " The others could still reach each other.");
-            case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their calls timed out ("
+            case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but requests between it and the "
+                + "other nodes failed (" + line + ")") + " The others could still reach each other.");
+            case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their requests timed "
+                + "out ("
                 + line + ").");
             default -> Optional.empty();
         };
@@ -97,8 +99,8 @@ public final class AbsenceWords {
         String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
             case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " now has a new, empty disk"));
-            case DISK_RESTORED -> Optional.of("The files of " + name + " are older than its last run. Either its disk was "
-                + "restored from a snapshot, or the files were copied too early.");
+            case DISK_RESTORED -> Optional.of("The files of " + name + " are out of date, because the node ran after they were "
+                + "written. Either its disk was restored from a snapshot, or the files were copied too early.");
             case POWER_LOSS -> Optional.of("The partitions of " + name + " lack their last writes, so the machine probably lost "
                 + "power.");
             default -> Optional.empty();
@@ -139,8 +141,9 @@ public final class AbsenceWords {
             return Optional.of("was shut down and came back with an older copy of the disk");
         }
         if (absence.isCausedByLeader()) {
-            return Optional.of("could not reach the quorum's " + (absence.cause() == CauseKind.FROZEN ? "frozen " : "")
-                + "leader (" + naming.of("node", List.of(absence.culprit())) + ")");
+            String leader = naming.of("node", List.of(absence.culprit()));
+            return Optional.of(absence.cause() == CauseKind.FROZEN ? "lost contact with the quorum when " + leader + " froze"
+                : "could not reach the quorum's leader (" + leader + ")");
         }
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");

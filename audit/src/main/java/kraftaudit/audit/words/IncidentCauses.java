@@ -118,7 +118,7 @@ record IncidentCauses(Incident incident, Naming naming) {
             return what;
         }
         boolean brokeOff = incident.absences().stream().anyMatch(absence -> absence.lostTerm().isPresent());
-        return what + (brokeOff ? " without first resigning as leader, so it may have been killed"
+        return what + (brokeOff ? " without first resigning as quorum leader, so it may have been killed"
             : ", and the log does not show whether that was planned");
     }
 
@@ -194,10 +194,10 @@ record IncidentCauses(Incident incident, Naming naming) {
                 + behind(Episode.Type.VOTER_DOWN) + " on the other nodes");
         }
         if (!early.isEmpty()) {
-            clauses.add(naming.of("controller", early) + Names.verb(early.size(),
-                "was down, or its files were copied early: its metadata log ends ",
-                "were down, or their files were copied early: their metadata logs end ")
-                + behind(Episode.Type.VOTER_ENDS_EARLY) + " before the others");
+            clauses.add(naming.of("controller", early) + " may be down: "
+                + (early.size() == 1 ? "its metadata log ends " : "their metadata logs end ")
+                + behind(Episode.Type.VOTER_ENDS_EARLY) + " before the others, although the files may just have been copied "
+                + "earlier");
         }
         return clauses;
     }

@@ -109,13 +109,15 @@ final class IncidentStory {
         String at = (incident.beganEarlier() || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
         if (isAllAboutWhoIsDown(explained)) {
             boolean running = explained.stream().allMatch(Absence::isUnheard);
-            say(at + ", " + clauses.get(0) + ", and " + (down.size() == 1 ? "it is" : "they are")
+            String they = down.size() == 1 ? "it is" : "they are";
+            boolean namesOtherNode = explained.stream().anyMatch(Absence::isCausedByLeader);
+            say(at + ", " + clauses.get(0) + ", and " + (namesOtherNode ? brokersAre() : they)
                 + (running ? " still fenced at the end of the log" : STILL_DOWN));
             return;
         }
         sayWhoIsDown();
         if (isState()) {
-            say(IncidentCauses.joined(clauses) + (isLogEnd() ? " (" + at + ")" : ", starting " + at));
+            say(IncidentCauses.joined(clauses) + (isLogEnd() ? "" : ", starting " + at));
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {

@@ -165,7 +165,8 @@ public final class IncidentWords {
             return were + " at " + from;
         }
         if (open || fenced) {
-            return were + (alike ? "" : ", some") + " for at least " + longest + ", starting at " + from;
+            return alike ? were + " for at least " + longest + ", starting at " + from
+                : were + " from " + from + ", some of them for at least " + longest;
         }
         return were + " for " + (alike ? "" : "up to ") + longest + ", starting at " + from;
     }

@@ -74,6 +74,12 @@ public final class Names {
         return " " + (count == 1 ? one : many);
     }
 
+    /** Such as {@code orders-0, orders-1 and 7 more partitions}. */
+    public static String partitions(Stream<String> names) {
+        List<String> all = names.distinct().toList();
+        return some(all.stream()) + (all.size() <= 3 ? "" : " partitions");
+    }
+
     /** Such as {@code orders-0, orders-1 and 7 more}. */
     public static String some(Stream<String> names) {
         List<String> all = names.distinct().toList();

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import kraftaudit.audit.English;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.health.Cause;
@@ -41,7 +42,7 @@ public final class RoutineWords {
             case BROKER_ADDED -> who + " joined";
             case BROKER_REMOVED -> who + " shut down and unregistered";
             default -> noun(routine.type()) + " of " + who;
-        } + effects(List.of(routine), ids -> Names.nodes("broker", ids));
+        } + effects(routine);
     }
 
     /**
@@ -59,13 +60,30 @@ public final class RoutineWords {
         incidents.stream().filter(Incident::planned).forEach(one -> alike.computeIfAbsent(one.type(), type -> new ArrayList<>())
             .add(one));
         List<String> parts = new ArrayList<>();
-        alike.forEach((type, all) -> parts.add(counted(type, all) + effects(all, names)));
+        alike.forEach((type, all) -> parts.add(counted(type, all)));
         long deleted = changes.stream().filter(change -> change.entity().kind() == Kind.TOPIC
             && change.action() == Action.DELETED).count();
         if (deleted > 0) {
             parts.add(Names.count(deleted, "topic") + " deleted");
         }
-        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
+        List<String> effects = alike.values().stream().flatMap(all -> sentences(all, names).stream()).distinct().toList();
+        String rest = effects.isEmpty() ? "" : ". " + English.sentences(effects) + ".";
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts) + rest);
+    }
+
+    /** What routine of one type did to partitions, and what it has left unfinished. */
+    private static List<String> sentences(List<Incident> all, Function<List<Integer>, String> names) {
+        Incident last = all.get(all.size() - 1);
+        List<String> sentences = new ArrayList<>();
+        String work = "the " + noun(last.type());
+        outages(all).forEach(outage -> sentences.add(work + (all.size() > 1 ? "s" : "") + " left " + outage));
+        List<Integer> down = stillDown(last);
+        if (!down.isEmpty()) {
+            sentences.add(names.apply(down) + Names.verb(down.size(), "is", "are") + " still down at the end of the log");
+        } else if (last.lasts()) {
+            sentences.add(work + " is still under way at the end of the log");
+        }
+        return sentences;
     }
 
     private static String counted(Incident.Type type, List<Incident> all) {
@@ -78,10 +96,15 @@ public final class RoutineWords {
     }
 
     private static String noun(Incident.Type type) {
-        return type == Incident.Type.CATCH_UP ? "replica catch-up" : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return switch (type) {
+            case CATCH_UP -> "replica catch-up";
+            case BROKER_ADDED -> "expansion";
+            case BROKER_REMOVED -> "removal";
+            default -> type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
     }
 
-    private static String effects(List<Incident> all, Function<List<Integer>, String> names) {
+    private static List<String> outages(List<Incident> all) {
         Incident last = all.get(all.size() - 1);
         List<Episode> offline = over(all, Episode.Type.OFFLINE);
         List<Episode> below = over(all, Episode.Type.BELOW_MIN_ISR);
@@ -98,16 +121,28 @@ public final class RoutineWords {
             parts.add(Names.count(reach.partitions(), "partition") + " below min ISR for up to "
                 + TimeWords.lasted(reach.longest()));
         }
-        List<Integer> down = last.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted()
-            .toList();
-        if (last.lasts()) {
-            parts.add((down.isEmpty() ? "still under way" : names.apply(down) + " still down") + " at the end of the log");
+        return parts;
+    }
+
+    private static List<Integer> stillDown(Incident routine) {
+        return routine.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).map(Episode::node).sorted().toList();
+    }
+
+    private static String effects(Incident routine) {
+        List<String> parts = outages(List.of(routine));
+        List<Integer> down = stillDown(routine);
+        if (routine.lasts()) {
+            String state = down.isEmpty() ? "still under way" : Names.nodes("broker", down) + " still down";
+            parts.add(state + " at the end of the log");
         }
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }
 
     /** A bare name such as {@code keep} would read as a word of the sentence. */
     private static String topics(Reach reach) {
+        if (reach.topics().size() > 2) {
+            return Names.count(reach.topics().size(), "topic");
+        }
         String noun = reach.topics().size() == 2 ? "topics " : "topic ";
         return (reach.topics().get(0).topic().isNamed() ? noun : "") + Names.topics(reach);
     }

@@ -95,7 +95,7 @@ class AnswersTest {
     @Test
     void whatIsUnprovenIsNotCalledCommitted() throws Exception {
         Answers answers = answers("dynamic-4.1");
-        assertTrue(answers.headline().contains("The last change of the voters may not have been committed"), answers.headline());
+        assertTrue(answers.headline().contains("The last voter change may not have been committed"), answers.headline());
         String why = answers.triage().diagnoses().get(0).why().get(0);
         assertTrue(why.matches("The change updates .* of controller 1\\. Controller 2 wrote it at .* \\(metadata offset "
             + "38\\)\\."), why);

@@ -97,7 +97,8 @@ class CrashTest {
     @Test
     void aNodeThatRunsAgainAfterACrashIsStillPartOfTheRepair() {
         String said = Ran.run("audit", "--stopped=1,2", "../samples/emergencies/power-loss.tar.xz").flat();
-        assertInOrder(said, "Do not let the quorum form yet", "On node 3: Stop Kafka", "power-loss.tar.xz --stopped=1,2,3");
+        assertInOrder(said, "Do not start any more controllers yet", "On node 3: Stop Kafka", "power-loss.tar.xz "
+            + "--stopped=1,2,3");
     }
 
     /** Node 2 never crashed, and the other two are a majority. */

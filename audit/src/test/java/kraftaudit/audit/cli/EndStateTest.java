@@ -107,7 +107,7 @@ class EndStateTest {
         assertEquals("DOWN CUT_OFF [11]", typedDiagnoses(audit).get(0));
         assertFalse(audit.get("plan").findValuesAsText("action").contains("START"), audit::toString);
         assertFalse(Ran.run("logs", nodes).flat().contains("is down"));
-        assertTrue(Ran.run("logs", nodes).flat().startsWith("Node 11 is running, but its calls to the controllers fail."));
+        assertTrue(Ran.run("logs", nodes).flat().startsWith("Node 11 is running, but its requests to the controllers fail."));
     }
 
     /**

@@ -161,7 +161,7 @@ class ExportedLogsTest {
         Samples.copy(Captures.folder("migration-5-finalised"), folder.resolve("capture"));
         Files.writeString(folder.resolve("other.log"), real(HALTED).replace("kRaftAuditSampleClust0", "anotherClusterAltogeth"));
         String said = Ran.run("audit", folder.toString()).flat();
-        assertTrue(said.contains("other.log (no line could be matched to a node of this cluster)"), said);
+        assertTrue(said.contains("other.log (the audit could not tell which node wrote the lines)"), said);
     }
 
     @Test

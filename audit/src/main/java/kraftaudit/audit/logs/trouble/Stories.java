@@ -48,7 +48,7 @@ public final class Stories {
             return Tale.of(node + " came back with an older copy of the disk", "it had shut down cleanly"
                 + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
                 + events.get(0).line() + ")",
-                "that also happens if the data is moved without its hidden files");
+                "that file also goes missing if someone moves the data and leaves the hidden files behind");
         }
         if (!trouble.standstills().isEmpty()) {
             return froze(trouble.standstills(), node);
@@ -145,7 +145,7 @@ public final class Stories {
             case NEW_LEADER -> "the quorum had a new leader";
             case ISR_CHANGED -> "replicas were back in sync";
             case CREDENTIAL_STORED -> "a credential was stored";
-            case ADDRESS_CORRECTED -> "it was restarted with another address in controller.quorum.voters";
+            case ADDRESS_CORRECTED -> "the node was restarted with a different address in controller.quorum.voters";
         }).or(() -> Optional.of("the process kept running").filter(any -> wentOn(survived)));
     }
 
@@ -170,7 +170,7 @@ public final class Stories {
             return unanswered(silence, node, ids -> Names.nodes("node", ids));
         }
         if (missing instanceof Missing.Fenced fenced) {
-            return Tale.of(node + (fenced.complains() ? " is running, but its calls to the controllers fail"
+            return Tale.of(node + (fenced.complains() ? " is running, but its requests to the controllers fail"
                 : " is down or frozen"), "it has been fenced since " + time(fenced.since()) + " (" + fenced.line() + ")");
         }
         if (missing instanceof Missing.ShutDown down) {
@@ -178,8 +178,8 @@ public final class Stories {
                 .map(process -> ", and its log ends during the start at " + time(process.first(), down.since()))
                 .orElse(", and its log shows no successful start since then"), "other nodes went on running");
         }
-        return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while the calls to it timed out",
-            "nothing shows that the other nodes can reach it again");
+        return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while requests to it were timing out",
+            "the logs do not show whether the other nodes can reach it again");
     }
 
     /** @param names says what to call the callers */
