@@ -137,6 +137,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         for (CaptureHistory cluster : capture.clusters()) {
             sentences.addAll(MomentNotes.of(spec, cluster, mixins.stream().anyMatch(PeriodOptions.class::isInstance)));
         }
+        capture.clusters().stream().limit(1).flatMap(cluster -> cluster.options().stoppedNodes().stream())
+            .filter(id -> capture.analyses().stream().noneMatch(analysis -> analysis.replicas().states().exists(id)))
+            .forEach(id -> sentences.add("--stopped lists node " + id + ", but these files have no node with that id."));
         for (Object mixin : mixins) {
             if (mixin instanceof WantedOptions options && !output.quiet()) {
                 sentences.addAll(NothingFits.inCapture(capture, options.wanted()));

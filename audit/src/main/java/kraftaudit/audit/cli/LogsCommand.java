@@ -142,8 +142,8 @@ final class LogsCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws WrongUsage {
         TextLogs logs = capture.textLogs();
         PeriodOptions.Times times = times(period, logs);
-        ChosenLogs chosen = ChosenLogs.of(logs, new ChosenLogs.Filter(times.from(), times.until(), Set.copyOf(nodes),
-            wantedKinds(), topic.map(LogsCommand::glob), principal));
+        ChosenLogs chosen = ChosenLogs.of(logs, capture.analyses(), new ChosenLogs.Filter(times.from(), times.until(),
+            Set.copyOf(nodes), wantedKinds(), topic.map(LogsCommand::glob), principal));
         if (format.format() == FormatOption.Format.TEXT) {
             Page page = new Page(output().style());
             LogsText.write(page, chosen, details, pasted);

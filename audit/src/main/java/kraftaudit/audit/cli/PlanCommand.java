@@ -37,8 +37,9 @@ import picocli.CommandLine.Option;
 /** What to do, in order. */
 @Command(addMethodSubcommands = false, name = "plan", header = "what to do, in order, and the repair after a crash",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit plan [options] PATH...",
-    description = {"", "Prints the steps of the audit's plan. Each plan is first applied to a model of the cluster, and one that",
-        "could lose messages becomes a hold. --output writes the folder that the steps need on the nodes.", ""},
+    description = {"", "Prints the steps of the audit's plan. Each plan is first applied to a model of the cluster. If it",
+        "could lose messages, you are told to keep the nodes stopped instead.",
+        "--output writes the folder that the steps need on the nodes.", ""},
     footer = {"", "Examples:", "  kraft-audit plan /captures/incident-42",
         "  kraft-audit plan --output fix node1.tar node2.tar node3.tar"})
 final class PlanCommand extends CaptureCommand {

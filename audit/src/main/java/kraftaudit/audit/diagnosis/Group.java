@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +11,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
-import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
@@ -26,8 +24,6 @@ import kraftaudit.replay.nodes.Blame;
 
 /** The assessments that share a root cause, on their way to becoming a diagnosis. */
 final class Group {
-    /** More sentences about the cause would only be read past. */
-    private static final int MOST_REASONS = 6;
 
     private final Optional<ClusterReport> cluster;
     private final List<Member> members = new ArrayList<>();
@@ -109,7 +105,7 @@ final class Group {
         List<String> evidence = Stream.concat(findings.stream().map(FindingWords::where),
             all.stream().flatMap(one -> one.evidence().stream())).filter(place -> !place.isEmpty()).distinct().toList();
         Blame blame = blame(all);
-        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), why(all), lead.time(),
+        return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), lead.time(),
             all.stream().flatMap(one -> one.nodes().stream()).distinct().sorted().toList(), partitions, evidence, findings,
             incident(), blame.kind().name(), blame.nodes());
     }
@@ -161,23 +157,5 @@ final class Group {
             case DOWN, AT_RISK -> nodes + Names.verb(count, "has", "have") + " the same problem";
             case LOST, OVER, UNCERTAIN -> "this also happened on " + nodes;
         };
-    }
-
-    private static List<String> why(List<Assessment> all) {
-        Set<String> sentences = new LinkedHashSet<>();
-        for (Assessment one : all) {
-            if (one.role() != Assessment.Role.DETAIL) {
-                sentences.add(one.summary());
-            }
-            if (one.role() != Assessment.Role.DETAIL || one == all.get(0)) {
-                sentences.addAll(one.why());
-            }
-        }
-        sentences.remove(all.get(0).summary());
-        List<String> why = new ArrayList<>(sentences.stream().limit(MOST_REASONS).toList());
-        if (sentences.size() > MOST_REASONS) {
-            why.add("`kraft-audit audit --details` lists " + English.count(sentences.size() - MOST_REASONS, "more reason") + ".");
-        }
-        return why;
     }
 }

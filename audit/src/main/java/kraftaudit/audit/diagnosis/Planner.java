@@ -158,11 +158,21 @@ final class Planner {
     /** The action with only the nodes for which it makes sense; empty if there are none. */
     private Optional<Action> possible(Action action) {
         return switch (action.type().precondition()) {
-            case NONE -> action.type() == Type.KEEP_DOWN ? only(action, node -> !held.contains(node)) : Optional.of(action);
+            case NONE -> action.type() == Type.KEEP_DOWN ? only(action, node -> !held.contains(node)) : withoutRepeats(action);
             case MAY_START -> only(action, node -> mayStart(action, node));
             case QUORUM_LEADER -> Optional.of(action).filter(any -> quorumWorks && (action.type() != Type.WAIT
                 || Stream.concat(nodesOf(Type.START), nodesOf(Type.KEEP_DOWN)).noneMatch(held::contains)));
         };
+    }
+
+    /** What is checked on a node before the start need not be followed up afterwards. */
+    private Optional<Action> withoutRepeats(Action action) {
+        if (action.type() != Type.FOLLOW_UP || action.nodes().isEmpty()) {
+            return Optional.of(action);
+        }
+        Action check = instruction(Action.of(Type.CHECK, action.text()));
+        return only(action, node -> actions.stream()
+            .noneMatch(other -> other.type() == Type.CHECK && other.nodes().contains(node) && instruction(other).equals(check)));
     }
 
     private boolean mayStart(Action action, int node) {

@@ -70,8 +70,6 @@ final class RuleDefaults {
     static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
         return switch (finding.ruleId()) {
-            case "F01" -> Optional.of(new Headline("The audit is incomplete, because it could not read all of "
-                + finding.subject() + ".", FindingWords.found(finding)));
             case "F14" -> Optional.of(new Headline("The files of " + scene.nodeName() + (finding.severity() == Severity.NOTE
                 ? " may lack" : " lack") + " part of its metadata log.",
                 FindingWords.found(finding)));

@@ -24,6 +24,7 @@ import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Term;
+import kraftaudit.replay.nodes.WrongAddress;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -31,6 +32,9 @@ import kraftaudit.replay.state.Value;
 
 /** The history of each node of a cluster, and the terms of its leaders. */
 public final class Histories {
+    /** A node whose files end this much earlier than the metadata log went away before the others. */
+    public static final long OUTLIVED_MS = 5_000;
+
     private static final String UNCLEAN = "unclean.leader.election.enable";
 
     private final Analysis analysis;
@@ -81,6 +85,11 @@ public final class Histories {
             .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
     }
 
+    /** See {@link Absences#wrongAddresses}. */
+    public List<WrongAddress> wrongAddresses() {
+        return absences.wrongAddresses();
+    }
+
     public Remedies remedies() {
         return remedies;
     }
@@ -110,7 +119,7 @@ public final class Histories {
     /** The absences that no record of the metadata log shows, and so no incident, in the order of time. */
     public List<Absence> unrecorded(List<Integer> ids) {
         Stream<Absence> atEnd = ids.stream().map(this::node).filter(node -> node.absences().stream().noneMatch(Absence::lasts))
-            .flatMap(node -> node.failure().or(node::kill).stream());
+            .flatMap(node -> node.unstated().stream());
         return Stream.of(lostLeads.stream(), atEnd, ids.stream().flatMap(id -> unnoticedStandstills(id).stream()))
             .flatMap(some -> some).sorted(Comparator.comparingLong(Absence::from)).toList();
     }

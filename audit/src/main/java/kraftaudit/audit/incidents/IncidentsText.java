@@ -7,7 +7,9 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.StatedCause;
+import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.words.AbsenceWords;
@@ -18,7 +20,6 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
 
 /** Incidents for people. */
 public final class IncidentsText {
@@ -59,13 +60,12 @@ public final class IncidentsText {
     public static List<String> unrecorded(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
         List<String> lines = new ArrayList<>();
-        for (Absence absence : Histories.of(analysis).unrecorded(nodes.all())) {
-            lines.add("at " + TimeWords.second(absence.from()) + ", " + AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
-                + (absence.lasts() ? ", and it is not back" : ""));
-        }
+        Histories histories = Histories.of(analysis);
+        histories.unrecorded(nodes.all()).forEach(absence -> lines.add(AbsenceWords.dated(absence, nodes::name)));
+        histories.wrongAddresses().forEach(wrong -> lines.add(Stories.of(wrong, nodes.name(List.of(wrong.node()))).clause()));
         analysis.incidents().stream().filter(Incident::planned).flatMap(routine -> routine.absences().stream())
             .flatMap(absence -> StatedCause.failedStart(absence).stream()).forEach(failed -> lines.add(failed.words()));
-        if (nodes.quorum().isDeserted() || nodes.quorum().hasNoLeader() && !nodes.quorum().campaigning().isEmpty()) {
+        if (QuorumEnd.of(analysis).isLeaderless()) {
             lines.add("the quorum has no leader at the end");
         }
         return lines.stream().distinct().map(IncidentWords::sentence).toList();

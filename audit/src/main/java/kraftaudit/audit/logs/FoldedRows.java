@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.LogWords;
@@ -25,6 +26,7 @@ import kraftaudit.replay.cluster.RootException;
 final class FoldedRows {
     /** Rows of one kind that are shown with their own values, such as three unreachable nodes. */
     private static final int MOST_VARIANTS = 3;
+    private static final int FREQUENT = 10;
     private static final Set<Field> OF_ONE_PROCESS = Set.of(Field.PID, Field.INCARNATION, Field.MILLIS);
 
     /**
@@ -55,16 +57,27 @@ final class FoldedRows {
             }
         }
         for (Map<String, List<LogRow>> variants : byKind.values()) {
-            if (variants.size() <= MOST_VARIANTS) {
-                variants.values().forEach(same -> folded.add(joined(same, "")));
-            } else {
-                folded.add(joined(variants.values().stream().flatMap(List::stream).toList(),
-                    ", and " + (variants.size() - 1) + " more like it"));
-            }
+            folded.addAll(ofOneKind(List.copyOf(variants.values())));
         }
         folded.sort(Comparator.comparing(LogRow::first).thenComparing(row -> row.line().file())
             .thenComparingLong(row -> row.line().number()));
         return folded;
+    }
+
+    /** A fault that lasts is repeated far more often than the noise of a start, so it keeps a row of its own. */
+    private static List<LogRow> ofOneKind(List<List<LogRow>> variants) {
+        if (variants.size() <= MOST_VARIANTS) {
+            return variants.stream().map(same -> joined(same, "")).toList();
+        }
+        List<List<LogRow>> frequent = variants.stream().filter(same -> count(same) >= FREQUENT)
+            .sorted(Comparator.comparingLong(FoldedRows::count).reversed()).limit(MOST_VARIANTS - 1L).toList();
+        List<List<LogRow>> rest = variants.stream().filter(same -> !frequent.contains(same)).toList();
+        LogRow others = joined(rest.stream().flatMap(List::stream).toList(), ", and " + (rest.size() - 1) + " more like it");
+        return Stream.concat(frequent.stream().map(same -> joined(same, "")), Stream.of(others)).toList();
+    }
+
+    private static long count(List<LogRow> rows) {
+        return rows.stream().mapToLong(LogRow::count).sum();
     }
 
     /** At most so many rows, in their order. The latest starts and ends get up to two thirds, and then come the latest errors. */
@@ -127,7 +140,7 @@ final class FoldedRows {
         LogEvent longest = LogTrouble.longest(rows.stream().map(row -> row.event().orElseThrow()).toList());
         LogRow shown = rows.stream().filter(row -> row.event().orElseThrow() == longest).findFirst().orElseThrow();
         LogTime last = rows.stream().map(LogRow::last).max(Comparator.naturalOrder()).orElseThrow();
-        return new LogRow(first.first(), last, rows.stream().mapToLong(LogRow::count).sum(), first.level(), first.kind(),
+        return new LogRow(first.first(), last, count(rows), first.level(), first.kind(),
             shown.summary() + more, shown.line(), first.process(), shown.event(), false);
     }
 }

@@ -25,6 +25,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.nodes.Missing;
+import kraftaudit.replay.nodes.WrongAddress;
 
 /** The text of {@code logs}: the most urgent trouble, then the story of each node. */
 public final class LogsText {
@@ -124,16 +125,26 @@ public final class LogsText {
         }
     }
 
+    private static String advice(Missing missing, String node) {
+        if (missing instanceof Missing.Fenced fenced && fenced.complains()) {
+            return "Check the network between " + node + " and the controllers.";
+        }
+        if (missing instanceof WrongAddress) {
+            return Stories.CORRECT_ADDRESS + " Then restart " + node + ".";
+        }
+        if (missing instanceof Missing.Explained known) {
+            return AbsenceWords.advice(known.absence().cause()) + " Before you start any node, run `kraft-audit audit`.";
+        }
+        return "Check whether Kafka is running on " + node + ", and whether the other nodes can connect to it. Before you start "
+            + "it, run `kraft-audit audit` on copies of the log directories.";
+    }
+
     private static Optional<String> advice(LogTrouble trouble) {
-        if (trouble.missing().filter(gone -> gone instanceof Missing.Fenced fenced && fenced.complains()).isPresent()) {
-            return Optional.of("Check the network between " + LogWords.node(trouble.node()) + " and the controllers.");
+        if (trouble.missing().isPresent()) {
+            return Optional.of(advice(trouble.missing().get(), LogWords.node(trouble.node())));
         }
         if (trouble.kind() == LogTrouble.Kind.VANISHED) {
             return Optional.of(AbsenceWords.advice(trouble.blame().kind()));
-        }
-        if (trouble.missing().isPresent()) {
-            return Optional.of("Check whether Kafka is running on " + LogWords.node(trouble.node()) + ", and whether the other "
-                + "nodes can connect to it. Before you start it, run `kraft-audit audit` on copies of the log directories.");
         }
         if (trouble.mayBeForged()) {
             return Optional.of(LogWords.MAY_BE_FORGED);

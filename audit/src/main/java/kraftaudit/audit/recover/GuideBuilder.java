@@ -56,9 +56,10 @@ final class GuideBuilder {
 
     private List<Part> before() {
         List<Part> before = new ArrayList<>(firstThought());
-        before.add(words("The steps need these variables on each node. `CONFIG` is spelled as in the node's start command, and "
-            + "`OLD` is a new folder outside the log directories. If a service runs Kafka, also set `START` and `STOP` to its "
-            + "commands. With TLS or SASL, set `CLIENT` to a file with the client settings."));
+        before.add(words("The steps need these variables on each node. `CONFIG` is the path of server.properties, exactly as "
+            + "the node's start command gives it, and `OLD` is a new folder outside the log directories. If a service runs "
+            + "Kafka, also set `START` and `STOP` to its commands. With TLS or SASL, set `CLIENT` to a file with the client "
+            + "settings."));
         before.add(part(Kind.COMMANDS, List.of("export KAFKA=/opt/kafka CONFIG=/etc/kafka/server.properties",
             "export RECOVERED=/tmp/recovered OLD=/var/lib/kafka-before-recovery")));
         return before;
@@ -161,8 +162,8 @@ final class GuideBuilder {
         return List.of(words("Going back is safe only until a client writes, and only if a majority of the old controllers can "
             + "start from their old logs. After that, copy all nodes and run `recover` again with `--from` an old controller. "
             + "The first command stops a node and checks that it has taken no messages; go on only if it has passed on every "
-            + "node (ACCEPT_LOSS=yes skips the check). Before the last one,"
-            + " give each node its old settings, which are in OLD, and begin with the controllers."),
+            + "node (ACCEPT_LOSS=yes skips the check). Before the last command, restore each node's settings from OLD. Run that "
+            + "command on the controllers first."),
             part(Kind.COMMANDS, actions.back().keySet().stream().map(Script::ofRecovery).toList()));
     }
 

@@ -94,7 +94,7 @@ final class RecoveryActions {
                 + "would then discard their newest messages."));
         }
         actions.add(Action.of(Type.WRITE_SCRIPT, nodes.all(), "Copy the folder that `--output` wrote to the node, and "
-            + "set the variables KAFKA, CONFIG, OLD and RECOVERED, which is that folder. Its script deletes nothing, and "
+            + "set RECOVERED to its path. Set KAFKA, CONFIG and OLD as described above. The script deletes nothing, and "
             + "`--dry-run` before the number of a step shows what it would do."));
     }
 

@@ -44,8 +44,8 @@ public final class Sentences {
         RecoveryPlan.Addition addition = plan.addition();
         long ahead = addition.votersOffset() - addition.seenEnd();
         return ahead <= 0 || !plan.dynamic() ? Optional.empty() : Optional.of("""
-            The new voters are at offset %s. Before them come records that change nothing, since nodes that were not copied may
-            be ahead of the copies: by up to %s records, or %s elections.""".replace('\n', ' ')
+            The new voters are at offset %s. The log is padded up to there, so that it is ahead of any node that was not copied.
+            The margin is %s records and %s elections.""".replace('\n', ' ')
             .formatted(addition.votersOffset(), ahead, addition.epoch() - addition.seenEpoch()));
     }
 

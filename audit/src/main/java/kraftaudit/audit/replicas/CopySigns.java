@@ -30,6 +30,8 @@ import kraftaudit.replay.state.Value;
 final class CopySigns {
     /** A broker that is killed is fenced within its session timeout. */
     private static final long FENCED_WITHIN_MS = 60_000;
+    /** A node without a quorum logs that at least this often. */
+    private static final long LOGS_EVERY_MS = 3_000;
 
     private CopySigns() {
     }
@@ -75,8 +77,9 @@ final class CopySigns {
                 && epoch.number() >= log.get().endOffset());
             signs.put(Sign.ACTIVE_LATER, wasActiveLater(node, log.get(), registration.get()));
         }
-        signs.values().removeIf(present -> !present);
         long lastNote = notes.stream().mapToLong(note -> note.from().toEpochMilli()).max().orElse(-1);
+        signs.put(Sign.SAME_PROCESS, seen.contains(CopyNotes.Kafka.RUNNING) && servedThroughout(logs, node, lastNote));
+        signs.values().removeIf(present -> !present);
         return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
             () -> lostWrites.test(copy));
     }
@@ -87,6 +90,14 @@ final class CopySigns {
             && at.timestamp() - node.lastTime() > FENCED_WITHIN_MS;
         return broker.origin(Brokers.IN_CONTROLLED_SHUTDOWN).filter(later).isPresent()
             || broker.origin(Brokers.FENCED).filter(later).filter(afterSession).isPresent();
+    }
+
+    private static boolean servedThroughout(TextLogs logs, NodeCopy node, long collected) {
+        long until = Math.max(node.lastTime() + LOGS_EVERY_MS, collected - LOGS_EVERY_MS);
+        return lastStart(logs, node.id()) < node.lastTime() && logs.ofNode(node.id()).stream()
+            .flatMap(log -> log.current().stream()).filter(process -> process.ending().isEmpty())
+            .filter(process -> process.ready().filter(ready -> ready.millis() < node.lastTime()).isPresent())
+            .anyMatch(process -> process.last().utc().orElse(-1) > until);
     }
 
     private static long lastStart(TextLogs logs, int node) {

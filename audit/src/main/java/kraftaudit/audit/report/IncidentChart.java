@@ -15,6 +15,7 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.state.Origin;
 
 /** One incident on a time axis of its own, as SVG: partitions in trouble, nodes that were down, and what changed before. */
@@ -94,7 +95,7 @@ final class IncidentChart {
         for (Episode episode : incident.episodes()) {
             if (!episode.isOutage() && episode.type() != Episode.Type.LAST_LEADER_RETURNED) {
                 String name = rows.size() < MOST_ROWS || rows.containsKey(name(episode)) ? name(episode) : "others";
-                long left = x(episode.began().time());
+                long left = x(onset(episode));
                 long width = Math.max(3, x(episode.until(incident.until()).timestamp()) - left);
                 rows.computeIfAbsent(name, key -> new LinkedHashSet<>()).add("m" + left + " 3h" + width + "v12h-" + width + "z");
             }
@@ -104,6 +105,13 @@ final class IncidentChart {
             path(bars.stream().map(bar -> "M0 " + y + bar).collect(Collectors.joining()), GREY, "none");
             y += ROW;
         });
+    }
+
+    /** A node is away some time before the metadata log records that. */
+    private long onset(Episode episode) {
+        return incident.absences().stream()
+            .filter(absence -> absence.node() == episode.node() && absence.notice().at().equals(episode.from()))
+            .mapToLong(Absence::from).findFirst().orElse(episode.began().time());
     }
 
     private static String name(Episode episode) {

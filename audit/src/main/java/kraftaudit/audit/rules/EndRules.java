@@ -17,6 +17,7 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.AbsenceWords;
@@ -38,8 +39,6 @@ import kraftaudit.replay.state.Origin;
 
 /** H11, H12 and part of H06: what has to be true at the end, whatever led there. */
 final class EndRules {
-    /** A node whose files end this much earlier than the metadata log went away before the others. */
-    static final long OUTLIVED_MS = 5_000;
 
     private EndRules() {
     }
@@ -104,14 +103,14 @@ final class EndRules {
                 continue;
             }
             verdict.examined();
-            // Other rules report a node that the metadata log shows to be away, and a quorum without a leader.
             QuorumAtEnd quorum = Nodes.of(analysis).quorum();
-            boolean reported = node.absences().stream().anyMatch(Absence::lasts) || quorum.hasNoLeader();
-            Optional<Absence> last = node.failure().or(() -> node.last().filter(any -> !node.disk().isShown())
-                .filter(absence -> absence.cause() == CauseKind.KILLED && isOutlived(analysis, absence)));
-            if (quorum.isDeserted() && quorum.silent().contains(id) && last.isPresent()) {
+            Optional<Absence> last = node.unstated().filter(absence -> absence.isSilent() || othersRunOn(analysis, absence));
+            if (last.isPresent() && quorum.silent().contains(id) && QuorumEnd.of(analysis) == QuorumEnd.DESERTED) {
                 continue;
             }
+            // Other rules report a node that the metadata log shows to be away, and those that are down with the quorum.
+            boolean downWithQuorum = quorum.hasNoLeader() && node.liveness().mayBeDown();
+            boolean reported = node.absences().stream().anyMatch(Absence::lasts) || downWithQuorum;
             if (!reported && last.isPresent()) {
                 reportAway(Nodes.of(analysis), node, last.get(), verdict);
             } else if (!node.liveness().mayBeDown()) {
@@ -157,9 +156,15 @@ final class EndRules {
                 .blaming(node.blame()).at(time).because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
     }
 
+    /** Whether the metadata log, {@code collect} or the user says that a node did not end together with all others. */
+    private static boolean othersRunOn(Analysis analysis, Absence absence) {
+        boolean named = analysis.cluster().options().stoppedNodes().contains(absence.node());
+        return isOutlived(analysis, absence) || named || Histories.of(analysis).isAnySeenRunning();
+    }
+
     /** Nodes that are stopped to be copied end together. */
     private static boolean isOutlived(Analysis analysis, Absence absence) {
-        return analysis.last().timestamp() - absence.from() > OUTLIVED_MS;
+        return analysis.last().timestamp() - absence.from() > Histories.OUTLIVED_MS;
     }
 
     private static void reportAway(Nodes nodes, NodeHistory node, Absence absence, Verdict verdict) {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,6 @@ import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Notice;
-import kraftaudit.replay.nodes.WrongAddress;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
@@ -70,7 +70,7 @@ final class IncidentAssessments {
         List<String> story = story();
         List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
         Assessment whole = Assessment.of(urgency(), incident, story.get(0)).at(incident.began()).about(nodes)
-            .affecting(partitions).because(rest).because(why()).needs(actions());
+            .affecting(partitions).because(rest).because(why()).needs(actions()).needs(precautions());
         List<Object> same = ofOwnBrokers();
         if (incident.type() == Incident.Type.ELECTION_STORM && !incident.lasts()) {
             return Histories.of(analysis).losesLeaderForKnownCause(incident) ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
@@ -218,11 +218,7 @@ final class IncidentAssessments {
         add(actions, Type.RESTART, withoutDirectory.stream()
             .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList(),
             "Restart Kafka, so that it uses that log directory again.");
-        boolean wrongAddress = WrongAddress.of(logs).stream().anyMatch(wrong -> wrong.corrected().isEmpty());
-        List<Integer> behind = Stream.concat(nodes(lasting(Episode.Type.OUT_OF_SYNC)).stream(),
-            lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(episode -> episode.trigger().type() == Cause.Type.ISR_SHRANK)
-                .map(episode -> episode.trigger().node()))
-            .filter(node -> !needed.contains(node) && !withoutDirectory.contains(node) && !wrongAddress).toList();
+        List<Integer> behind = laggards().filter(node -> !needed.contains(node) && !withoutDirectory.contains(node)).toList();
         add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors in "
             + "server.log, for an advertised address that does not work, and for a replication throttle.");
         if (lasting(Episode.Type.BELOW_MIN_ISR).stream().anyMatch(episode -> episode.state().replicaCount() > 0
@@ -239,6 +235,23 @@ final class IncidentAssessments {
             "Check that Kafka is running and has caught up with the quorum's leader. "
                 + "`kafka-metadata-quorum.sh describe --replication` shows the lag.");
         return actions;
+    }
+
+    /** The brokers that are out of sync at the end, unless the address of their leader explains that. */
+    private Stream<Integer> laggards() {
+        Predicate<Episode> unexplained = episode -> Histories.of(analysis).wrongAddresses().stream()
+            .noneMatch(wrong -> wrong.blocks(episode.state().leader()));
+        Stream<Integer> dropped = lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(unexplained).map(Episode::trigger)
+            .filter(cause -> cause.type() == Cause.Type.ISR_SHRANK).map(Cause::node);
+        return Stream.concat(lasting(Episode.Type.OUT_OF_SYNC).stream().filter(unexplained).map(Episode::node), dropped);
+    }
+
+    /** A node is back, but nothing shows that what struck it has been fixed. */
+    private List<Action> precautions() {
+        return incident.absences().stream().filter(absence -> !absence.lasts())
+            .filter(absence -> absence.isUnheard() || absence.cause() == CauseKind.KILLED
+                || absence.cause() == CauseKind.POWER_LOSS)
+            .map(absence -> Action.of(Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()))).toList();
     }
 
     /** @param away the absences that last */

@@ -18,6 +18,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
@@ -49,44 +50,24 @@ final class LeaderAtEnd {
             return;
         }
         verdict.examined(quorum.voters().size());
-        if (quorum.electionsFail()) {
-            report(verdict, Severity.IRREGULAR, input, nodes, failing(input, nodes));
-        } else if (quorum.hasNoLeader() && !isShutDown(analysis, nodes) && !quorum.down().isEmpty()) {
-            boolean sure = quorum.down().stream().noneMatch(id -> nodes.liveness(id) == Liveness.LOST_TAIL);
-            report(verdict, sure ? Severity.IRREGULAR : Severity.NOTE, input, nodes, down(analysis, nodes, sure));
-        } else if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
-            report(verdict, Severity.IRREGULAR, input, nodes, deserted(analysis, nodes));
-        } else if (hasOpenElection(analysis, nodes) && !isShutDown(analysis, nodes)) {
-            report(verdict, Severity.NOTE, input, nodes, Assessment.of(Urgency.AT_RISK, LeaderAtEnd.class,
-                "The quorum may have no leader: " + campaign(nodes) + ".").about(quorum.campaigning())
-                .because(IncidentWords.sentence(epochs(quorum)))
-                .because("The other voters may be down or unreachable, or their files were copied earlier.")
-                .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
-                    + "other.")));
-        }
+        QuorumEnd end = QuorumEnd.of(analysis);
+        Optional<Assessment> trouble = switch (end) {
+            case ELECTIONS_FAIL -> Optional.of(failing(input, nodes));
+            case VOTERS_DOWN, VOTERS_PERHAPS_DOWN -> Optional.of(down(analysis, nodes, end.isLeaderless()));
+            case DESERTED -> Optional.of(deserted(analysis, nodes));
+            case OPEN_ELECTION -> Optional.of(openElection(nodes));
+            case NO_TROUBLE -> Optional.empty();
+        };
+        Severity severity = end.isLeaderless() ? Severity.IRREGULAR : Severity.NOTE;
+        trouble.ifPresent(assessment -> report(verdict, severity, input, nodes, assessment));
     }
 
-    /** The last controller to be stopped can begin an election, so a short one only counts while a broker needs the quorum. */
-    private static boolean hasOpenElection(Analysis analysis, Nodes nodes) {
-        boolean isNeeded = nodes.brokers().stream().anyMatch(id -> !nodes.liveness(id).mayBeDown());
-        // A voter that is cut off campaigns too, while the others go on writing.
-        boolean endsWithLog = nodes.quorum().campaigning().stream().flatMap(id -> analysis.replicas().states().signs(id).stream())
-            .anyMatch(copy -> analysis.last().timestamp() - copy.lastRecord() <= EndRules.OUTLIVED_MS);
-        return endsWithLog && (isNeeded || nodes.quorum().hasLongCampaign());
-    }
-
-    /** People stop all nodes to copy them, and controllers write no sign of a clean shutdown. */
-    private static boolean isShutDown(Analysis analysis, Nodes nodes) {
-        boolean stoppedToCopy = nodes.quorum().down().containsAll(nodes.quorum().voters()) && nodes.brokers().stream()
-            .allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY || nodes.liveness(id) == Liveness.UNKNOWN);
-        return wasShutDownInOrder(analysis, nodes) || stoppedToCopy || analysis.cluster().options().stopped();
-    }
-
-    private static boolean wasShutDownInOrder(Analysis analysis, Nodes nodes) {
-        boolean planned = analysis.incidents().stream()
-            .anyMatch(incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && incident.lasts());
-        return planned || !nodes.brokers().isEmpty()
-            && nodes.brokers().stream().allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY);
+    private static Assessment openElection(Nodes nodes) {
+        return Assessment.of(Urgency.AT_RISK, LeaderAtEnd.class, "The quorum may have no leader: " + campaign(nodes) + ".")
+            .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())))
+            .because("The other voters may be down or unreachable, or their files were copied earlier.")
+            .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
+                + "other."));
     }
 
     private static void report(Verdict verdict, Severity severity, ClusterInput input, Nodes nodes, Assessment assessment) {
@@ -106,8 +87,15 @@ final class LeaderAtEnd {
     }
 
     private static String reason(Nodes nodes) {
-        List<Integer> down = nodes.quorum().down().isEmpty() ? nodes.quorum().silent() : nodes.quorum().down();
-        return isCampaign(nodes.quorum()) ? campaign(nodes) : nodes.name(down) + Names.verb(down.size(), "is", "are") + " down";
+        QuorumAtEnd quorum = nodes.quorum();
+        if (isCampaign(quorum)) {
+            return campaign(nodes);
+        }
+        List<Integer> down = quorum.down().isEmpty() ? quorum.silent() : quorum.down();
+        List<Integer> silent = quorum.silent().stream().filter(id -> !down.contains(id)).toList();
+        String others = silent.isEmpty() ? ""
+            : ", and " + nodes.name(silent) + Names.verb(silent.size(), "does", "do") + " not answer";
+        return nodes.name(down) + Names.verb(down.size(), "is", "are") + " down" + others;
     }
 
     private static String campaign(Nodes nodes) {
@@ -213,6 +201,8 @@ final class LeaderAtEnd {
         Assessment noLeader = Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because(howTheyWent(analysis, nodes))
+            .because(quorum.down().stream().filter(any -> sure).map(Histories.of(analysis)::node)
+                .flatMap(node -> AbsenceWords.disk(node, nodes::name).stream()).limit(1).toList())
             .because((quorum.voters().size() == 1 ? "The quorum has only one voter. "
                 : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
@@ -238,10 +228,10 @@ final class LeaderAtEnd {
     private static String howTheyWent(List<Absence> alike, Nodes nodes) {
         Absence latest = Collections.max(alike, Comparator.comparingLong(Absence::from));
         boolean together = alike.stream().allMatch(absence -> latest.from() - absence.from() < 1_000);
-        return IncidentWords.sentence(nodes.name(alike.stream().map(Absence::node).toList())
-            + Names.verb(alike.size(), "was", "were") + (latest.cause() == CauseKind.KILLED ? " killed" : " shut down")
-            + (together ? "" : ", the last one") + (latest.isMissedLate() ? " at or before " : " at ")
-            + TimeWords.second(latest.from()));
+        String who = nodes.name(alike.stream().map(Absence::node).toList()) + Names.verb(alike.size(), "was", "were");
+        String how = latest.cause() == CauseKind.KILLED ? " killed" : " shut down";
+        String when = (latest.isMissedLate() ? " at or before " : " at ") + TimeWords.second(latest.from());
+        return IncidentWords.sentence(who + how + (together ? "" : ", the last one") + when);
     }
 
     /** The brokers that went down with the quorum or after it. No record says so, and so no other diagnosis does. */

@@ -62,7 +62,7 @@ public final class LeaderAdvice {
 
     /** Elects the best of the other replicas while a broker is down; no steps if there is none. */
     private static List<Action> without(Analysis analysis, int broker, List<Outlook> partitions) {
-        String condition = "Only if broker " + broker + " cannot come back, and at the cost of what only it holds: ";
+        String condition = "Do this only if broker " + broker + " cannot come back. The messages that only it holds are then lost. ";
         Set<Integer> online = online(analysis);
         Map<Entity, List<Integer>> orders = new LinkedHashMap<>();
         for (Outlook outlook : partitions) {
@@ -73,8 +73,9 @@ public final class LeaderAdvice {
         }
         List<Integer> needed = orders.values().stream().flatMap(List::stream).distinct().sorted().toList();
         return orders.isEmpty() ? List.of() : List.of(
-            Action.of(Action.Type.ADMINISTER, condition + "with " + Names.nodes("broker", needed) + " running and no other "
-                + "replica, make the best of them the leader. The others truncate to match it within a second, so keep their "
+            Action.of(Action.Type.ADMINISTER, condition + "Have " + Names.nodes("broker", needed) + " running, and no "
+                + "other replica. "
+                + "This block makes the best of them the leader. The others truncate to match it within a second, so keep their "
                 + "copies.").with(ClusterCommands.elect(orders)),
             Action.of(Action.Type.ADMINISTER, "That took broker " + broker + " off the replicas, so its start truncates none "
                 + "of its folders. " + StrayFolders.of(analysis, broker).advice() + " Only after that start, assign it again.")

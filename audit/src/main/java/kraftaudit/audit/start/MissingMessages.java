@@ -15,9 +15,11 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.Disk;
@@ -28,6 +30,8 @@ import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Offsets;
 import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.NodeHistory;
 
 /** N12: what a crash has taken from every replica, and what that can do to transactions. No plan can bring it back. */
 final class MissingMessages {
@@ -171,11 +175,22 @@ final class MissingMessages {
                     "partition"))
                     + ". If so, repeat the audit with those files included."));
         }
+        if (losses == committed) {
+            assessment = withCause(assessment);
+        }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");
         }
         return Optional.of(new Problem(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
             Where.nowhere(), what + ": " + offsets, List.of(), Optional.of(assessment)));
+    }
+
+    /** With what happened to the disks that should have the messages. */
+    private Assessment withCause(Assessment loss) {
+        List<NodeHistory> damaged = loss.nodes().stream().map(Histories.of(analysis)::node).filter(node -> node.disk().isShown())
+            .toList();
+        return loss.blaming(Blame.first(damaged.stream().map(NodeHistory::blame).toList())).because(damaged.stream().limit(1)
+            .flatMap(node -> AbsenceWords.disk(node, Nodes.of(analysis)::name).stream()).toList());
     }
 
     private Optional<Problem> transactions() {

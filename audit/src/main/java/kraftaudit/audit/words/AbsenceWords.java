@@ -43,6 +43,12 @@ public final class AbsenceWords {
         return alike.entrySet().stream().map(same -> clause(same.getValue(), same.getKey(), naming)).toList();
     }
 
+    /** Such as {@code at 10:00:00Z, node 1 was killed, and it is not back}. */
+    public static String dated(Absence absence, Function<List<Integer>, String> names) {
+        return (absence.isMissedLate() ? "at or before " : "at ") + TimeWords.second(absence.from()) + ", "
+            + clauses(List.of(absence), names).get(0) + (absence.lasts() ? ", and it is not back" : "");
+    }
+
     /**
      * Sentences on how we know the cause, unless it is an error that a line of the text log states.
      *
@@ -147,6 +153,9 @@ public final class AbsenceWords {
         }
         if (absence.ending().filter(Ending::isFailure).isPresent()) {
             return Optional.of("halted");
+        }
+        if (absence.isFailedRestart()) {
+            return Optional.of("was shut down for a restart that failed");
         }
         if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();

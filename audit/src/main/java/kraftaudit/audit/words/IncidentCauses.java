@@ -107,8 +107,14 @@ record IncidentCauses(Incident incident, Naming naming) {
     private List<String> told(Stream<Cause> records) {
         List<Absence> explained = explained();
         Set<Origin> told = explained.stream().map(absence -> absence.notice().at()).collect(Collectors.toSet());
-        return Stream.concat(AbsenceWords.clauses(explained, naming).stream(),
-            CauseWords.of(records.filter(cause -> !told.contains(cause.at())), naming).stream()).toList();
+        Stream<Cause> others = records.filter(cause -> !told.contains(cause.at()))
+            .filter(cause -> explained.stream().noneMatch(absence -> isLagOf(absence, cause)));
+        return Stream.concat(AbsenceWords.clauses(explained, naming).stream(), CauseWords.of(others, naming).stream()).toList();
+    }
+
+    /** A node that is away falls out of sync, which is no second cause. */
+    private static boolean isLagOf(Absence absence, Cause cause) {
+        return cause.type() == Cause.Type.ISR_SHRANK && cause.node() == absence.node() && cause.time() >= absence.from();
     }
 
     private String unexplained() {

@@ -3,6 +3,7 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import kraftaudit.audit.English;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -65,11 +66,19 @@ final class IncidentStory {
         }
     }
 
+    /** Then both belong in the headline, which is all that a screen shows of a lesser diagnosis. */
+    private boolean hasTwoKnownCauses() {
+        return clauses.size() == 2 && !causes.explained().isEmpty();
+    }
+
     private void withOutage() {
         if (incident.outageLasts()) {
             lastingOutage();
         } else if (down.isEmpty() && clauses.size() == 1 && causes.wentOn().isEmpty()) {
             say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
+        } else if (down.isEmpty() && hasTwoKnownCauses()) {
+            sayCauses();
+            say(IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();
             say(IncidentWords.outage(incident));
@@ -92,8 +101,8 @@ final class IncidentStory {
         if (incident.episodes().stream().allMatch(episode -> episode.trigger().type() == Cause.Type.CREATED)) {
             say(state + ", and " + (reach.partitions() == 1 ? "has been since it was" : "have been since they were")
                 + " created");
-        } else if (clauses.size() == 1) {
-            say(state + " after " + clauses.get(0));
+        } else if (clauses.size() == 1 || hasTwoKnownCauses()) {
+            say(state + " after " + English.and(clauses));
         } else {
             say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
             sayCauses();
@@ -113,6 +122,12 @@ final class IncidentStory {
             boolean namesOtherNode = explained.stream().anyMatch(Absence::isCausedByLeader);
             say(at + ", " + clauses.get(0) + ", and " + (namesOtherNode ? brokersAre() : they)
                 + (running ? " still fenced at the end of the log" : STILL_DOWN));
+            return;
+        }
+        if (!down.isEmpty() && hasTwoKnownCauses() && causes.silence().isEmpty()) {
+            sayCauses();
+            sayWhoIsDown();
+            say("the trouble began " + at);
             return;
         }
         sayWhoIsDown();

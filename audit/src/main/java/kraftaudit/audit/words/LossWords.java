@@ -77,9 +77,10 @@ public final class LossWords {
     /** The offsets, how many messages they are, and their times. */
     public static String of(Replica.Discard discard) {
         MessageCount messages = discard.messages();
-        String offsets = "offsets " + discard.from() + " to " + (discard.end() - 1);
+        String offsets = discard.end() == discard.from() + 1 ? "offset " + discard.from()
+            : "offsets " + discard.from() + " to " + (discard.end() - 1);
         if (messages.all().isEmpty() && messages.committed() == 0) {
-            return offsets + " or further" + (discard.losesCommitted() ? ", committed at least up to "
+            return offsets + " and possibly later ones" + (discard.losesCommitted() ? ", committed at least up to "
                 + (discard.highWatermark() - 1) : "");
         }
         return offsets + ": " + count(messages.committed(), messages.all())

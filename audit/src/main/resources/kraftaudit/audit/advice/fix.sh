@@ -37,7 +37,7 @@ parts() {
     set -e
     case $status in 0) here=yes ;; 3) ;; *) exit 1 ;; esac
   done
-  [ -n "$here" ] || no 'no log directory of this step is here. Run it on a node that the step names, with DATA set to the log directory, or CONFIG to its server.properties'
+  [ -n "$here" ] || no 'no log directory of this step is here. Run it on a node that the step names, with DATA set to the log directory, or CONFIG to its server.properties. If the node has several log directories, the step may only concern another one'
 }
 
 DRY_RUN= VERIFY=

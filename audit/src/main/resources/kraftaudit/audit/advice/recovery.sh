@@ -153,7 +153,7 @@ place_log() {
 
 mark_done() {
   run touch "$keep/done"
-  [ -n "$DRY_RUN" ] || echo "node $node: done. The old metadata log is in $keep/before"
+  [ -n "$DRY_RUN" ] || echo "node $node: done. Any old metadata log is now in $keep/before"
 }
 
 # Without a log, $DATA may be the wrong one of several log directories. The settings say which one Kafka uses.

@@ -45,6 +45,11 @@ public record LogEvent(LogTime first, LogTime last, long count, LogLevel level, 
         return known().map(KnownMessage::role).orElse(level.compareTo(LogLevel.ERROR) >= 0 ? Role.TROUBLE : Role.DETAIL);
     }
 
+    /** The node that it is about. Kafka gives negative ids to the addresses from which it bootstraps, and those name none. */
+    public Optional<String> peer() {
+        return field(Field.NODE).filter(id -> !id.startsWith("-"));
+    }
+
     /** A typed value of its first occurrence. */
     public Optional<String> field(Field field) {
         return Optional.ofNullable(fields.get(field));

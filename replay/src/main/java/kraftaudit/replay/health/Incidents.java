@@ -91,8 +91,8 @@ public final class Incidents {
             if (episode.type() == Episode.Type.REASSIGNMENT) {
                 put(isStuck(episode) ? Incident.Type.STUCK_REASSIGNMENT : Incident.Type.REASSIGNMENT, episode);
             } else if (episode.type() == Episode.Type.OUT_OF_SYNC && episode.trigger().type() != Cause.Type.DIRECTORY_FAILED) {
-                put(episode.milliseconds(end) > Thresholds.GRACE ? Incident.Type.REPLICAS_OUT_OF_SYNC : Incident.Type.CATCH_UP,
-                    episode);
+                boolean stuck = episode.milliseconds(end) > Thresholds.GRACE || notices.isBlocked(episode);
+                put(stuck ? Incident.Type.REPLICAS_OUT_OF_SYNC : Incident.Type.CATCH_UP, episode);
             } else if (episode.type() != Episode.Type.BROKER_DOWN) {
                 byTrigger.computeIfAbsent(episode.trigger(), trigger -> newTrouble()).add(episode);
             }
@@ -146,7 +146,7 @@ public final class Incidents {
         flaps.addAll(flaps(downs));
         List<EpisodeGroup> lagging = new ArrayList<>();
         for (EpisodeGroup group : downs) {
-            if (intent.isStillGone(group.down())) {
+            if (intent.isStillGone(group.down()) || intent.wentWrong(group.down())) {
                 troubles.add(group);
             } else if (Routine.isHarmless(group, end) && !flaps.contains(group)) {
                 harmless.add(group);

@@ -17,7 +17,7 @@ final class Intent {
     private final CaptureHistory history;
     private final List<Episode> upgrades;
     private final List<Event.LeaderChange> leaders;
-    private final List<Term> handovers;
+    private final List<Term> terms;
     private final Notices notices;
 
     /** @param quorum see {@link QuorumHealth} */
@@ -26,7 +26,7 @@ final class Intent {
         this.notices = notices;
         upgrades = Episode.only(Episode.Type.UPGRADE, quorum);
         leaders = history.main().map(main -> main.state().events().only(Event.LeaderChange.class).toList()).orElse(List.of());
-        handovers = terms.stream().filter(Term::wasHandedOver).toList();
+        this.terms = List.copyOf(terms);
     }
 
     private Optional<Event.LeaderChange> leaderOf(int epoch) {
@@ -71,6 +71,11 @@ final class Intent {
         return down.lasts() && (notices.absence(down).filter(Absence::isSilent).isPresent() || notices.lacksShutdown(down));
     }
 
+    /** A restart may have been wanted, but a start that fails never is. */
+    boolean wentWrong(Episode down) {
+        return notices.absence(down).filter(Absence::isFailedRestart).isPresent();
+    }
+
     /** Whether a broker went down, and neither the metadata log nor its text log shows a shutdown. */
     boolean isFailure(Episode down) {
         return down.isFailure() && notices.absence(down).filter(absence -> absence.cause() == CauseKind.STOPPED).isEmpty();
@@ -94,11 +99,16 @@ final class Intent {
             return true;
         }
         if (stop.type() == Episode.Type.CONTROLLER_RESTART) {
-            return handovers.stream().anyMatch(handover -> handover.leader() == stop.node()
-                && handover.last() <= stop.began().time() && stop.began().time() - handover.last() <= Thresholds.GRACE);
+            return terms.stream().anyMatch(term -> isHandoverFor(stop, term));
         }
         // Kafka writes no controlled shutdown for a broker that leads nothing, but the broker leaves a file.
         return stop.began().type() != Cause.Type.STOPPED || stop.lasts() && hasCleanShutdownFile(stop.node());
+    }
+
+    /** Whether a controller handed over the lead shortly before its next process registered. */
+    static boolean isHandoverFor(Episode restart, Term term) {
+        long later = restart.began().time() - term.last();
+        return term.leader() == restart.node() && term.wasHandedOver() && later >= 0 && later <= Thresholds.GRACE;
     }
 
     private boolean hasCleanShutdownFile(int node) {

@@ -76,6 +76,12 @@ final class Notices {
             .isPresent();
     }
 
+    /** Whether a replica cannot catch up, because it cannot connect to its leader. */
+    boolean isBlocked(Episode outOfSync) {
+        return outOfSync.lasts()
+            && absences.wrongAddresses().stream().anyMatch(wrong -> wrong.blocks(outOfSync.state().leader()));
+    }
+
     /** See {@link Absences#lacksShutdown}. */
     boolean lacksShutdown(Episode down) {
         return down.isFailure() && absence(down).map(Absence::notice).filter(absences::lacksShutdown).isPresent();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
@@ -21,6 +22,7 @@ import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Brokers;
 import kraftaudit.replay.state.Change;
@@ -59,9 +61,9 @@ public final class QuorumHealth {
         QuorumHealth quorum = new QuorumHealth(history);
         if (!quorum.log.isEmpty()) {
             quorum.silences();
-            quorum.storms();
             branches.forEach(quorum::branch);
             changes.forEach(quorum::change);
+            quorum.storms();
             quorum.voters(health);
         }
         return quorum.episodes;
@@ -122,9 +124,20 @@ public final class QuorumHealth {
             .anyMatch(change -> restarted.contains(change.leaderId()) && 2 * restarted.size() > change.voters().size());
     }
 
-    /** The only voter of a quorum elects itself at every start, which is no storm. */
+    /** The epochs that began when a leader handed over for its restart. */
+    private Set<Integer> handovers() {
+        List<Term> terms = Term.of(history, main);
+        List<Episode> restarts = Episode.only(Episode.Type.CONTROLLER_RESTART, episodes);
+        return IntStream.range(1, terms.size())
+            .filter(i -> restarts.stream().anyMatch(restart -> Intent.isHandoverFor(restart, terms.get(i - 1))))
+            .mapToObj(i -> terms.get(i).epoch()).collect(Collectors.toSet());
+    }
+
+    /** Planned handovers make no storm. Nor does the only voter of a quorum, which elects itself at every start. */
     private void storms() {
-        List<Event.LeaderChange> elected = leaders.stream().filter(change -> change.voters().size() != 1).toList();
+        Set<Integer> planned = leaders.size() < STORM ? Set.of() : handovers();
+        List<Event.LeaderChange> elected = leaders.stream()
+            .filter(change -> change.voters().size() != 1 && !planned.contains(change.at().epoch())).toList();
         int first = -1;
         int last = -1;
         for (int i = STORM - 1; i < elected.size(); i++) {
@@ -143,7 +156,8 @@ public final class QuorumHealth {
 
     private void storm(List<Event.LeaderChange> elected, int first, int last) {
         if (first >= 0) {
-            add(Episode.Type.ELECTION_STORM, last - first + 1, cause(Cause.Type.QUORUM_LEADER, elected.get(first).at()),
+            int count = leaders.indexOf(elected.get(last)) - leaders.indexOf(elected.get(first)) + 1;
+            add(Episode.Type.ELECTION_STORM, count, cause(Cause.Type.QUORUM_LEADER, elected.get(first).at()),
                 cause(Cause.Type.QUORUM_LEADER, elected.get(last).at()));
         }
     }

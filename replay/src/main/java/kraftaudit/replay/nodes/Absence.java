@@ -54,7 +54,8 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     }
 
     public Blame blame() {
-        return new Blame(cause, List.of(culprit));
+        CauseKind kind = isFailedRestart() ? CauseKind.of(failedStarts.get(failedStarts.size() - 1)) : cause;
+        return new Blame(kind, List.of(culprit));
     }
 
     public int node() {
@@ -97,6 +98,11 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     public boolean beginsWithShutdown() {
         return cause == CauseKind.STOPPED
             && ending.filter(end -> Math.abs(end.at().millis() - from()) <= NodeStates.SAME_MOMENT_MS).isPresent();
+    }
+
+    /** Whether the node was shut down, and a start failed after that. */
+    public boolean isFailedRestart() {
+        return cause == CauseKind.STOPPED && !failedStarts.isEmpty();
     }
 
     /** Whether the node came back with other files than it had left. */

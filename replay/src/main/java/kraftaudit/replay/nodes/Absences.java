@@ -30,6 +30,8 @@ public final class Absences {
     private final Map<Integer, Sighting> sightings;
     private final Stalls stalls;
     private final Onsets onsets;
+    private final List<Absence> lostLeads;
+    private final List<WrongAddress> wrongAddresses;
 
     /**
      * @param terms     those of the main branch
@@ -42,6 +44,8 @@ public final class Absences {
         Contacts contacts = new Contacts(logs);
         stalls = new Stalls(this.terms, logs, contacts, this::whySilent);
         onsets = new Onsets(contacts, this.sightings);
+        lostLeads = List.copyOf(findLostLeads());
+        wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
 
     public static Absences of(CaptureHistory history, TextLogs logs) {
@@ -87,6 +91,15 @@ public final class Absences {
 
     /** The leaders that froze or were cut off. Unless they are brokers too, no record says so. */
     public List<Absence> lostLeads() {
+        return lostLeads;
+    }
+
+    /** The brokers that ran, but to which the others could not connect. */
+    public List<WrongAddress> wrongAddresses() {
+        return wrongAddresses;
+    }
+
+    private List<Absence> findLostLeads() {
         List<Absence> found = new ArrayList<>();
         for (int i = 1; i < terms.size(); i++) {
             Term lost = terms.get(i - 1);
@@ -103,7 +116,7 @@ public final class Absences {
     }
 
     private CauseKind whySilent(Term lost) {
-        Optional<Absence> noticed = lostLeads().stream().filter(absence -> absence.lostTerm().equals(Optional.of(lost)))
+        Optional<Absence> noticed = lostLeads.stream().filter(absence -> absence.lostTerm().equals(Optional.of(lost)))
             .findFirst();
         boolean endsThere = Optional.ofNullable(sightings.get(lost.leader())).filter(seen -> seen.last().epoch() == lost.epoch())
             .isPresent();

@@ -13,12 +13,23 @@ import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
-/**
- * A node that is down or out of reach at the end while others go on, as far as the text logs alone show it. They do not show why
- * it stays away.
- */
-public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Missing.Fenced, Unanswered {
+/** A node that is down or out of reach at the end, although no line of its own text log reports an error. */
+public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Missing.Fenced, Missing.Explained, Unanswered,
+    WrongAddress {
     LogTime since();
+
+    /** The text logs alone seldom show why a node stays away. */
+    default Blame blame(int node) {
+        return new Blame(CauseKind.NOT_SHOWN, List.of(node));
+    }
+
+    /** Its history, which has the other sources too, shows what happened. */
+    record Explained(LogTime since, Absence absence) implements Missing {
+        @Override
+        public Blame blame(int node) {
+            return absence.blame();
+        }
+    }
 
     /** @param starting its last process, if that has neither finished starting nor ended */
     record ShutDown(LogTime since, Optional<KafkaProcess> starting) implements Missing {
@@ -36,7 +47,7 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
     record Fenced(LogTime since, LogLine line, boolean complains) implements Missing {
     }
 
-    /** @param log one of {@code all} */
+    /** As far as the text logs show it. {@code log} is one of {@code all}. */
     static Optional<Missing> of(NodeLog log, TextLogs all) {
         if (log.nodeId().isEmpty() || log.last().utc().isEmpty()) {
             return Optional.empty();

@@ -77,7 +77,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         if (disk.isShown()) {
             return new Blame(disk, List.of(id));
         }
-        return last.filter(absence -> absence.cause() != CauseKind.STOPPED || isLeftStopped()).map(Absence::blame)
+        return last.map(Absence::blame).filter(blame -> blame.kind() != CauseKind.STOPPED || isLeftStopped())
             .orElse(new Blame(CauseKind.NOT_SHOWN, List.of(id)));
     }
 
@@ -95,9 +95,9 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         return last.filter(absence -> !disk.isShown() && absence.isSilent());
     }
 
-    /** Its absence at the end, if its process was killed and nothing happened to its disk. */
-    public Optional<Absence> kill() {
-        return last.filter(any -> blame().kind() == CauseKind.KILLED);
+    /** Its absence at the end, if it was killed, froze or was cut off. No line of its own text log says so. */
+    public Optional<Absence> unstated() {
+        return failure().or(() -> last.filter(any -> blame().kind() == CauseKind.KILLED));
     }
 
     /** Whether its text log ends with a shutdown. */

@@ -25,6 +25,8 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         HAS_PARTITIONS,
         /** {@code collect} saw the process. */
         SEEN_RUNNING,
+        /** Its text log shows one process that served before its metadata log ends, and still logged when it was collected. */
+        SAME_PROCESS,
         /** {@code collect} saw no process, or the user says that it was stopped. */
         SAID_STOPPED,
         /** A repair that was begun keeps it from starting. */

@@ -56,7 +56,7 @@ public final class NodeStates {
         for (NodeSigns node : nodes) {
             boolean waits = !all.get(node.id()).mayBeDown() && (quorumIsDown || hasNoQuorum(node));
             boolean endsWithCrash = crashAtEnd && endsWithLog(node);
-            if (waits && (endsWithCrash || node.lastStart() > endTime || hasLostWrites(node))) {
+            if (waits && !node.has(Sign.SAME_PROCESS) && (endsWithCrash || node.lastStart() > endTime || hasLostWrites(node))) {
                 all.put(node.id(), Liveness.WAITING);
             }
         }
@@ -87,7 +87,8 @@ public final class NodeStates {
             .toList();
         long earlyVoters = unsure.stream().filter(node -> votes(node) && !last.contains(node)).count();
         boolean endTogether = last.size() > 1 && earlyVoters <= last.stream().filter(this::votes).count() / 2;
-        boolean live = isNamedAsRunning() || unsure.stream().anyMatch(node -> node.has(Sign.SEEN_RUNNING)) || !endTogether;
+        boolean vouchedFor = isNamedAsRunning() && !shouldHaveGoneOn();
+        boolean live = vouchedFor || unsure.stream().anyMatch(node -> node.has(Sign.SEEN_RUNNING)) || !endTogether;
         return live || unsure.stream().filter(node -> node.has(Sign.HAS_PARTITIONS)).count() < 2 ? List.of()
             : unsure.stream().map(NodeSigns::id).toList();
     }
@@ -108,9 +109,20 @@ public final class NodeStates {
         return othersCrashed ? Liveness.ENDS_WITH_CRASH : Liveness.UNKNOWN;
     }
 
-    /** Somebody who names the nodes that were stopped means that the others were not. */
+    /** Somebody who names the nodes that were stopped means that the others were not. A mistyped id means nothing. */
     private boolean isNamedAsRunning() {
-        return !named.isEmpty();
+        return !named.isEmpty() && named.stream().allMatch(this::exists);
+    }
+
+    /** Whether the metadata or a copy knows a node. */
+    public boolean exists(int id) {
+        return brokers.containsKey(id) || voters.contains(id) || signs(id).isPresent();
+    }
+
+    /** Whether the metadata log ends with a node that was named as stopped, although the others would still be a quorum. */
+    private boolean shouldHaveGoneOn() {
+        boolean majorityLeft = 2 * voters.stream().filter(id -> !named.contains(id)).count() > voters.size();
+        return majorityLeft && nodes.stream().anyMatch(node -> named.contains(node.id()) && node.isOnline() && endsWithLog(node));
     }
 
     private boolean votes(NodeSigns node) {

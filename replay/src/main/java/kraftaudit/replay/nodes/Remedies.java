@@ -77,8 +77,7 @@ public final class Remedies {
 
     /** A peer that refused the node can do so again, so the node must have had time to call it. */
     private boolean hasPeerStarted(NodeLog node, LogEvent error) {
-        // Kafka gives negative ids to the addresses from which it bootstraps, so those can be of any node.
-        Optional<String> peer = error.field(Field.NODE).filter(id -> !id.startsWith("-"));
+        Optional<String> peer = error.peer();
         boolean refused = !error.is("NODE_UNREACHABLE");
         return onClockOf(node).filter(log -> peer.isPresent() ? id(log).equals(peer) : log != node)
             .flatMap(log -> log.current().flatMap(KafkaProcess::ready).stream())

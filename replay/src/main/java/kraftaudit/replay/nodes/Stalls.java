@@ -10,6 +10,7 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
@@ -79,8 +80,10 @@ final class Stalls {
 
     private Optional<Absence> byProcess(Absence open, NodeLog log, Sighting seen) {
         boolean silentSince = log.last().millis() - seen.time() <= NodeStates.SAME_MOMENT_MS;
-        boolean leftBehind = !terms.isEmpty()
-            && Math.min(seen.noted(), terms.get(terms.size() - 1).last()) - seen.time() >= BEHIND_MS;
+        // Without a quorum the metadata log stands still too, and only the calls of other nodes go on.
+        long othersWentOn = Math.max(terms.isEmpty() ? 0 : terms.get(terms.size() - 1).last(),
+            contacts.lastTimeoutTo(open.node(), seen.time(), seen.time()).orElse(0));
+        boolean leftBehind = Math.min(seen.noted(), othersWentOn) - seen.time() >= BEHIND_MS;
         Optional<FailedCalls> refusals = contacts.refusals(open.node(), seen.time());
         return switch (seen.process()) {
             case STOPPED -> Optional.of(open.as(CauseKind.KILLED));
@@ -155,8 +158,15 @@ final class Stalls {
     /** The event of some kinds that is closest to the time for which a node was missed. */
     static Optional<LogEvent> around(Notice notice, NodeLog log, String... ids) {
         return log.events().stream().filter(event -> Stream.of(ids).anyMatch(event::is))
-            .filter(event -> distance(event, notice.time()) <= Absences.SLACK_MS)
+            .filter(event -> distance(event, notice.time()) <= Absences.SLACK_MS && isSameProcess(event, notice.time(), log))
             .min(Comparator.comparingLong(event -> distance(event, notice.time())));
+    }
+
+    private static boolean isSameProcess(LogEvent event, long time, NodeLog log) {
+        long from = Math.min(time, event.last().millis());
+        long until = Math.max(time, event.first().millis());
+        return log.processes().stream().filter(KafkaProcess::startSeen).map(process -> process.first().millis())
+            .noneMatch(start -> start > from && start <= until);
     }
 
     /** A standstill is logged at its end. */

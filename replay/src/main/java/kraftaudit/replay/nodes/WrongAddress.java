@@ -18,13 +18,16 @@ import kraftaudit.replay.cluster.TextLogs;
  *
  * @param corrected when a process with yet another value had started; empty if none has
  */
-public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> corrected, FailedCalls calls) {
+public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> corrected, FailedCalls calls) implements Missing {
     private static final String ADVERTISED = "advertised.listeners";
     private static final Pattern VOTER = Pattern.compile("([0-9]+)@([^:\\[]+)(:[0-9]+)");
 
     /** Those of all nodes whose time zone is known. */
     public static List<WrongAddress> of(TextLogs logs) {
-        Contacts contacts = new Contacts(logs);
+        return of(logs, new Contacts(logs));
+    }
+
+    static List<WrongAddress> of(TextLogs logs, Contacts contacts) {
         List<WrongAddress> found = new ArrayList<>();
         for (NodeLog log : logs.nodes()) {
             List<KafkaProcess> all = log.processes().stream()
@@ -36,6 +39,26 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
             }
         }
         return found;
+    }
+
+    @Override
+    public LogTime since() {
+        return process.first();
+    }
+
+    @Override
+    public Blame blame(int broker) {
+        return new Blame(CauseKind.SETTING, List.of(broker));
+    }
+
+    /** The value that did not work. */
+    public Optional<String> advertised() {
+        return process.settings().orElseThrow().value(ADVERTISED);
+    }
+
+    /** Whether it still keeps the followers of a leader from catching up. */
+    public boolean blocks(int leader) {
+        return corrected.isEmpty() && leader == node;
     }
 
     /** @param from the process with the new address, and those after it */

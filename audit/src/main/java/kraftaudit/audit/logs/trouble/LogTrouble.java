@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.EpochSpan;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -122,25 +124,42 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The same, with what other sources show to be over. */
     public static List<LogTrouble> of(TextLogs logs, Remedies remedies) {
+        return of(logs, remedies, node -> Optional.empty());
+    }
+
+    /** @param absence says why a node is away at the end, if other sources show that */
+    public static List<LogTrouble> of(TextLogs logs, Remedies remedies, Function<NodeLog, Optional<Absence>> absence) {
         List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream()).toList();
-        return Stream.concat(logged.stream(), missing(logs, logged))
+        return Stream.concat(logged.stream(), missing(logs, logged, absence))
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
     }
 
-    /** Lost messages stay lost. */
+    /** Lost messages stay lost, and only a start shows that a failed log directory works again. */
     private boolean isPast() {
-        return !lasts() && kind != Kind.TRUNCATED;
+        boolean diskInDoubt = node.current().stream().anyMatch(last -> events.stream()
+            .anyMatch(event -> event.is("LOG_DIR_ERROR") && event.last().compareTo(last.first()) >= 0));
+        return !lasts() && kind != Kind.TRUNCATED && !diskInDoubt;
     }
 
     /** Without the nodes whose own logs say why they do not work. */
-    private static Stream<LogTrouble> missing(TextLogs logs, List<LogTrouble> logged) {
+    private static Stream<LogTrouble> missing(TextLogs logs, List<LogTrouble> logged,
+                                              Function<NodeLog, Optional<Absence>> absence) {
         List<LogTrouble> fatal = logged.stream().filter(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED)
             .toList();
-        return logs.nodes().stream().filter(node -> fatal.stream().noneMatch(trouble -> trouble.node == node))
-            .flatMap(node -> Missing.of(node, logs).stream().map(missing -> new LogTrouble(Kind.ONGOING, node, List.of(),
-                List.of(), at(node, CauseKind.NOT_SHOWN), Optional.empty(), Optional.of(missing))));
+        List<WrongAddress> addresses = WrongAddress.of(logs).stream().filter(wrong -> wrong.corrected().isEmpty()).toList();
+        List<LogTrouble> found = new ArrayList<>();
+        for (NodeLog node : logs.nodes()) {
+            if (fatal.stream().noneMatch(trouble -> trouble.node == node)) {
+                absence.apply(node).<Missing>map(known -> new Missing.Explained(node.last(), known))
+                    .or(() -> addresses.stream().filter(wrong -> node.processes().contains(wrong.process())).findFirst())
+                    .or(() -> Missing.of(node, logs))
+                    .ifPresent(missing -> found.add(new LogTrouble(Kind.ONGOING, node, List.of(), List.of(),
+                        missing.blame(node.nodeId().orElseThrow()), Optional.empty(), Optional.of(missing))));
+            }
+        }
+        return found.stream();
     }
 
     /** The starts that found another disk than a complete shutdown had left. */
@@ -333,7 +352,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             // A process can outlive one that started later.
             boolean inOrder = failed && !series.isEmpty()
                 && series.get(series.size() - 1).at().compareTo(process.ending().orElseThrow().at()) <= 0;
-            if (!series.isEmpty() && (!inOrder || ranForLong(process))) {
+            if (!series.isEmpty() && (!inOrder || ranForLong(process) || gotPast(series.get(series.size() - 1), process))) {
                 found.add(new LogTrouble(Kind.FAILED_EARLIER, node, series, List.of()));
                 series.clear();
             }
@@ -362,6 +381,12 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return calls.isEmpty() ? List.of()
             : List.of(new LogTrouble(Kind.SURVIVED, node, List.of(), calls, at(node, CauseKind.SETTING),
                 Optional.of(Remedy.ADDRESS_CORRECTED), Optional.empty()));
+    }
+
+    /** Whether a process finished starting, and then failed for another reason than the one before it. */
+    private static boolean gotPast(Ending earlier, KafkaProcess failed) {
+        return failed.ready().isPresent()
+            && !failed.ending().flatMap(Ending::cause).map(LogEvent::kind).equals(earlier.cause().map(LogEvent::kind));
     }
 
     private static boolean ranForLong(KafkaProcess process) {

@@ -124,7 +124,7 @@ public final class LogWords {
 
     private static String filled(KnownMessage known, LogEvent event) {
         // Kafka gives negative ids to the addresses from which it bootstraps.
-        boolean bootstrap = event.field(Field.NODE).filter(id -> id.startsWith("-")).isPresent();
+        boolean bootstrap = event.field(Field.NODE).isPresent() && event.peer().isEmpty();
         String says = bootstrap ? known.says().replace("node {node}", "a bootstrap server") : known.says();
         if (event.field(Field.NUMBER).equals(Optional.of("1"))) {
             says = says.replace("{number} offsets", "{number} offset");

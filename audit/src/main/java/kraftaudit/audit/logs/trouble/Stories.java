@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.English;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Ending;
@@ -23,9 +24,12 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.nodes.Unanswered;
+import kraftaudit.replay.nodes.WrongAddress;
 
 /** Tells the trouble that text logs show. */
 public final class Stories {
+    public static final String CORRECT_ADDRESS = "Set advertised.listeners to addresses that the other brokers can reach.";
+
     /** A longer message of an exception goes below the headline. */
     private static final int LONGEST_IN_HEADLINE = 100;
     private static final long WENT_ON_MS = 5_000;
@@ -169,6 +173,12 @@ public final class Stories {
         if (missing instanceof Unanswered silence) {
             return unanswered(silence, node, ids -> Names.nodes("node", ids));
         }
+        if (missing instanceof Missing.Explained known) {
+            return Tale.of(AbsenceWords.dated(known.absence(), ids -> Names.nodes("node", ids)));
+        }
+        if (missing instanceof WrongAddress wrong) {
+            return of(wrong, node);
+        }
         if (missing instanceof Missing.Fenced fenced) {
             return Tale.of(node + (fenced.complains() ? " is running, but its requests to the controllers fail"
                 : " is down or frozen"), "it has been fenced since " + time(fenced.since()) + " (" + fenced.line() + ")");
@@ -180,6 +190,14 @@ public final class Stories {
         }
         return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while requests to it were timing out",
             "the logs do not show whether the other nodes can reach it again");
+    }
+
+    /** @param node what to call the node */
+    public static Tale of(WrongAddress wrong, String node) {
+        Optional<String> value = wrong.advertised().map(listeners -> "the new value was " + listeners);
+        return Tale.of(node + " started" + at(wrong.process().first()) + " with a new value for advertised.listeners, and the "
+            + "other brokers could not connect to it", "see " + wrong.calls().line()).then(value)
+            .then(wrong.corrected().map(time -> "by " + time(time) + ", the node had been restarted with a different value"));
     }
 
     /** @param names says what to call the callers */

@@ -3,7 +3,6 @@ package kraftaudit.audit.logs.trouble;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
 
 /** Decides which repeated errors are to be expected while some nodes are away. */
@@ -38,9 +37,8 @@ public record Symptoms(Set<Integer> away) {
         return ofNodeThatIsAway || trouble.events().stream().allMatch(this::isAboutNobodyElse);
     }
 
-    /** Kafka gives negative ids to the addresses from which it bootstraps. */
     private boolean isAboutNobodyElse(LogEvent event) {
-        return event.field(Field.NODE).filter(id -> LogTrouble.isAboutPeers(event) && !id.startsWith("-")).stream()
+        return event.peer().filter(any -> LogTrouble.isAboutPeers(event)).stream()
             .allMatch(peer -> away.stream().map(String::valueOf).anyMatch(peer::equals));
     }
 }

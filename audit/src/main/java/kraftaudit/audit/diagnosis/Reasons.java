@@ -1,0 +1,59 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** Chooses the sentences below a headline. Each trouble in a diagnosis gets a sentence before any gets its details. */
+final class Reasons {
+    /** More sentences would only be read past. */
+    private static final int MOST = 6;
+    /** How many sentences explain the headline, however many other troubles there are. */
+    private static final int OF_LEAD = 2;
+
+    /** Members of one sort say the same about different nodes. */
+    private record Sort(Optional<String> rule, Optional<CauseKind> cause) {
+        static Sort of(Group.Member member) {
+            return new Sort(member.finding().map(Finding::ruleId), member.assessment().blame().map(Blame::kind));
+        }
+    }
+
+    private Reasons() {
+    }
+
+    /** @param ranked the first one gives the headline */
+    static List<String> of(List<Group.Member> ranked) {
+        Assessment lead = ranked.get(0).assessment();
+        Set<String> all = new LinkedHashSet<>(lead.why());
+        Set<String> essential = new HashSet<>(lead.why().stream().limit(OF_LEAD).toList());
+        Set<Sort> told = new HashSet<>();
+        for (Group.Member member : ranked) {
+            Assessment part = member.assessment();
+            if (part.role() != Assessment.Role.DETAIL) {
+                all.add(part.summary());
+                all.addAll(part.why());
+                if (told.add(Sort.of(member))) {
+                    essential.add(part.summary());
+                }
+            }
+        }
+        all.remove(lead.summary());
+        essential.remove(lead.summary());
+        Set<String> chosen = new HashSet<>(essential);
+        all.stream().filter(sentence -> !essential.contains(sentence)).limit(Math.max(0, MOST - essential.size()))
+            .forEach(chosen::add);
+        List<String> why = new ArrayList<>(all.stream().filter(chosen::contains).toList());
+        if (why.size() < all.size()) {
+            why.add("`kraft-audit audit --details` lists " + English.count(all.size() - why.size(), "more reason") + ".");
+        }
+        return why;
+    }
+}

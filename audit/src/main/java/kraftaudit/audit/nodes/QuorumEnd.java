@@ -1,0 +1,63 @@
+package kraftaudit.audit.nodes;
+
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.QuorumAtEnd;
+
+/** Whether the quorum lacks a leader at the end, and in which way. A cluster that was stopped on purpose lacks none. */
+public enum QuorumEnd {
+    ELECTIONS_FAIL,
+    VOTERS_DOWN,
+    /** Only damaged files suggest that some of the voters are down. */
+    VOTERS_PERHAPS_DOWN,
+    DESERTED,
+    /** A voter campaigns, and the files do not show what became of the others. */
+    OPEN_ELECTION,
+    NO_TROUBLE;
+
+    public static QuorumEnd of(Analysis analysis) {
+        Nodes nodes = Nodes.of(analysis);
+        QuorumAtEnd quorum = nodes.quorum();
+        if (quorum.electionsFail()) {
+            return ELECTIONS_FAIL;
+        }
+        if (quorum.hasNoLeader() && !isShutDown(analysis, nodes) && !quorum.down().isEmpty()) {
+            boolean sure = quorum.down().stream().noneMatch(id -> nodes.liveness(id) == Liveness.LOST_TAIL);
+            return sure ? VOTERS_DOWN : VOTERS_PERHAPS_DOWN;
+        }
+        if (quorum.isDeserted() && !wasShutDownInOrder(analysis, nodes)) {
+            return DESERTED;
+        }
+        return hasOpenElection(analysis, nodes) && !isShutDown(analysis, nodes) ? OPEN_ELECTION : NO_TROUBLE;
+    }
+
+    /** Whether the quorum is known to lack a leader. */
+    public boolean isLeaderless() {
+        return this == ELECTIONS_FAIL || this == VOTERS_DOWN || this == DESERTED;
+    }
+
+    /** The last controller to be stopped can begin an election, so a short one only counts while a broker needs the quorum. */
+    private static boolean hasOpenElection(Analysis analysis, Nodes nodes) {
+        boolean isNeeded = nodes.brokers().stream().anyMatch(id -> !nodes.liveness(id).mayBeDown());
+        // A voter that is cut off campaigns too, while the others go on writing.
+        boolean endsWithLog = nodes.quorum().campaigning().stream().flatMap(id -> analysis.replicas().states().signs(id).stream())
+            .anyMatch(copy -> analysis.last().timestamp() - copy.lastRecord() <= Histories.OUTLIVED_MS);
+        return endsWithLog && (isNeeded || nodes.quorum().hasLongCampaign());
+    }
+
+    /** People stop all nodes to copy them, and controllers write no sign of a clean shutdown. */
+    private static boolean isShutDown(Analysis analysis, Nodes nodes) {
+        boolean stoppedToCopy = nodes.quorum().down().containsAll(nodes.quorum().voters()) && nodes.brokers().stream()
+            .allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY || nodes.liveness(id) == Liveness.UNKNOWN);
+        return wasShutDownInOrder(analysis, nodes) || stoppedToCopy || analysis.cluster().options().stopped();
+    }
+
+    private static boolean wasShutDownInOrder(Analysis analysis, Nodes nodes) {
+        boolean planned = analysis.incidents().stream()
+            .anyMatch(incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && incident.lasts());
+        return planned || !nodes.brokers().isEmpty()
+            && nodes.brokers().stream().allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY);
+    }
+}
