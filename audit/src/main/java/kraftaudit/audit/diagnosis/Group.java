@@ -32,6 +32,17 @@ final class Group {
 
     /** @param finding empty for a doubt that breaks no rule */
     record Member(Assessment assessment, Optional<Finding> finding) {
+        /** Whether both report one trouble, perhaps on different nodes. To be part of one outage is not enough for that. */
+        boolean isLike(Member other) {
+            boolean sameRoot = ownRoots().equals(other.ownRoots()) || !Collections.disjoint(ownRoots(), other.ownRoots());
+            return sameRoot && finding.map(Finding::ruleId).equals(other.finding.map(Finding::ruleId))
+                && assessment.blame().map(Blame::kind).equals(other.assessment.blame().map(Blame::kind));
+        }
+
+        private List<Object> ownRoots() {
+            return assessment.rootCauses().stream().filter(root -> !(root instanceof Incident) && root != Liveness.LOST_TAIL)
+                .toList();
+        }
     }
 
     Group(Optional<ClusterReport> cluster) {
@@ -132,7 +143,7 @@ final class Group {
         Member first = ranked.get(0);
         Assessment lead = first.assessment();
         Optional<String> rule = first.finding().map(Finding::ruleId);
-        List<Member> alike = ranked.stream().filter(member -> member.finding().map(Finding::ruleId).equals(rule)
+        List<Member> alike = ranked.stream().filter(member -> member.isLike(first)
             && member.assessment().urgency() == lead.urgency() && member.assessment().role() == lead.role()).toList();
         // A sentence that all members share is about the cluster, and singles out no node.
         List<Integer> others = alike.stream().map(Member::assessment).filter(one -> !one.summary().equals(lead.summary()))

@@ -4,13 +4,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.English;
-import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Assessment;
-import kraftaudit.replay.nodes.Blame;
-import kraftaudit.replay.nodes.CauseKind;
 
 /** Chooses the sentences below a headline. Each trouble in a diagnosis gets a sentence before any gets its details. */
 final class Reasons {
@@ -18,13 +14,6 @@ final class Reasons {
     private static final int MOST = 6;
     /** How many sentences explain the headline, however many other troubles there are. */
     private static final int OF_LEAD = 2;
-
-    /** Members of one sort say the same about different nodes. */
-    private record Sort(Optional<String> rule, Optional<CauseKind> cause) {
-        static Sort of(Group.Member member) {
-            return new Sort(member.finding().map(Finding::ruleId), member.assessment().blame().map(Blame::kind));
-        }
-    }
 
     private Reasons() {
     }
@@ -34,13 +23,14 @@ final class Reasons {
         Assessment lead = ranked.get(0).assessment();
         Set<String> all = new LinkedHashSet<>(lead.why());
         Set<String> essential = new HashSet<>(lead.why().stream().limit(OF_LEAD).toList());
-        Set<Sort> told = new HashSet<>();
+        List<Group.Member> told = new ArrayList<>();
         for (Group.Member member : ranked) {
             Assessment part = member.assessment();
             if (part.role() != Assessment.Role.DETAIL) {
                 all.add(part.summary());
                 all.addAll(part.why());
-                if (told.add(Sort.of(member))) {
+                if (told.size() <= MOST && told.stream().noneMatch(member::isLike)) {
+                    told.add(member);
                     essential.add(part.summary());
                 }
             }

@@ -69,7 +69,6 @@ final class LoggedTrouble {
             return;
         }
         verdict.examined(logs.size());
-        ChangedAddresses.check(input, verdict);
         List<LogTrouble> troubles = all(input);
         LoggedTrouble rule = new LoggedTrouble(input, troubles);
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());
@@ -81,6 +80,7 @@ final class LoggedTrouble {
                 rule.report(trouble, verdict);
             }
         }
+        ChangedAddresses.check(input, verdict);
     }
 
     static List<LogTrouble> all(ClusterInput input) {

@@ -69,6 +69,7 @@ final class SameEvent {
         QuorumAtEnd quorum = nodes.quorum();
         Set<Integer> away = new HashSet<>(quorum.electionsFail() || quorum.isDeserted() ? quorum.voters() : quorum.down());
         nodes.all().stream().filter(id -> histories.node(id).isAway() || nodes.liveness(id).isKnownDown()).forEach(away::add);
+        histories.wrongAddresses().stream().filter(wrong -> wrong.corrected().isEmpty()).forEach(wrong -> away.add(wrong.node()));
         histories.lostLeads().stream().filter(lost -> histories.reach(lost) == Reachability.BROKEN)
             .forEach(lost -> away.add(lost.node()));
         troubles.stream().filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN).map(LogTrouble::node)

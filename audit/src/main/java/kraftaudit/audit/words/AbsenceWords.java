@@ -155,7 +155,7 @@ public final class AbsenceWords {
             return Optional.of("halted");
         }
         if (absence.isFailedRestart()) {
-            return Optional.of("was shut down for a restart that failed");
+            return Optional.of("was shut down and then failed to start");
         }
         if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();

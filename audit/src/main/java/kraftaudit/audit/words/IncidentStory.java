@@ -3,7 +3,6 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import kraftaudit.audit.English;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -101,8 +100,10 @@ final class IncidentStory {
         if (incident.episodes().stream().allMatch(episode -> episode.trigger().type() == Cause.Type.CREATED)) {
             say(state + ", and " + (reach.partitions() == 1 ? "has been since it was" : "have been since they were")
                 + " created");
-        } else if (clauses.size() == 1 || hasTwoKnownCauses()) {
-            say(state + " after " + English.and(clauses));
+        } else if (clauses.size() == 1) {
+            say(state + " after " + clauses.get(0));
+        } else if (hasTwoKnownCauses()) {
+            say(state + ": " + IncidentCauses.joined(clauses));
         } else {
             say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
             sayCauses();
