@@ -23,9 +23,9 @@ public final class Lookalikes {
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
         return Profiles.replacedBy(profile).map(assumed -> "found with record key " + profile.apiKey()
-            + ", starting at metadata.version level " + profile.firstLevel() + ". KIP-1262 has not settled these numbers yet, so "
-            + "the check accepted them in place of the expected " + assumed.apiKey() + " and " + assumed.firstLevel()
-            + ". To require them in future audits, add --profile " + Profiles.numbers(profile));
+            + ", starting at metadata.version level " + profile.firstLevel() + ". By default kraft-audit expects key "
+            + assumed.apiKey() + " and level " + assumed.firstLevel() + ", but it accepts others because KIP-1262 is not final. "
+            + "To require this cluster's numbers in future audits, add --profile " + Profiles.numbers(profile));
     }
 
     private static String others(Profile profile) {

@@ -68,8 +68,8 @@ final class ClusterFacts {
         if (quorum.voters().isEmpty()) {
             open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
         } else if (quorum.hasNoLeader()) {
-            open.add("When the files were copied, too few voters were running for the quorum to have a leader. The files do not "
-                + "show whether the quorum will come back.");
+            open.add("The quorum was stopped when the files were copied, so they do not show whether it will elect a leader "
+                + "again.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
             open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "
@@ -85,7 +85,7 @@ final class ClusterFacts {
         if (end.orphans().isEmpty()) {
             open.add("The files do not list all brokers, so a replica may be on a broker that no longer exists.");
         }
-        if (end.outOfSync() > 0) {
+        if (end.outOfSync() > 0 && !quorum.hasNoLeader()) {
             open.add(Names.count(end.outOfSync(), "partition") + Names.verb(end.outOfSync(), "has", "have")
                 + " a replica out of sync. The files do not show whether all replicas will catch up.");
         }

@@ -34,9 +34,13 @@ final class Group {
     record Member(Assessment assessment, Optional<Finding> finding) {
         /** Whether both report one trouble, perhaps on different nodes. To be part of one outage is not enough for that. */
         boolean isLike(Member other) {
-            boolean sameRoot = ownRoots().equals(other.ownRoots()) || !Collections.disjoint(ownRoots(), other.ownRoots());
-            return sameRoot && finding.map(Finding::ruleId).equals(other.finding.map(Finding::ruleId))
-                && assessment.blame().map(Blame::kind).equals(other.assessment.blame().map(Blame::kind));
+            if (!finding.map(Finding::ruleId).equals(other.finding.map(Finding::ruleId))) {
+                return false;
+            }
+            if (ownRoots().isEmpty() && other.ownRoots().isEmpty()) {
+                return assessment.blame().map(Blame::kind).equals(other.assessment.blame().map(Blame::kind));
+            }
+            return !Collections.disjoint(ownRoots(), other.ownRoots());
         }
 
         private List<Object> ownRoots() {

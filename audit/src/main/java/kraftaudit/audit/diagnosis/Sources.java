@@ -136,7 +136,7 @@ public final class Sources {
             limits.add("some log directories of " + nodes.brief(partly));
         }
         if (!listed.isEmpty()) {
-            limits.add("contents of the segments on " + nodes.brief(listed) + " (the archive has only a list of them)");
+            limits.add("contents of the segments on " + nodes.brief(listed) + " (only their names and sizes were collected)");
         }
         if (!excerpts.isEmpty()) {
             limits.add("folders that were not copied from " + nodes.brief(excerpts));

@@ -59,11 +59,12 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka would discard at the start. In the command, set OLD to a backup folder. "
-            + "Consumers will not see the saved messages until you produce them again. They are marked SAVED in offsets.csv, "
-            + "and kafka-dump-log.sh --print-data-log prints them from the backup.";
+        String text = "Back up the messages that Kafka would discard on startup. Their offsets are marked SAVED in offsets.csv, "
+            + "next to the script. You can read the backup with kafka-dump-log.sh --print-data-log, and later produce any "
+            + "missing messages again.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " If a log has a gap, the script cuts it there, and Kafka fetches the rest again.";
+            text += " The script also truncates any replica that has a gap in its offsets, so that Kafka fetches it again from "
+                + "that point.";
         }
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));

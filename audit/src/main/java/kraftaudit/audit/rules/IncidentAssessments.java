@@ -269,8 +269,8 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Check whether Kafka is still running. If so, the node is frozen or cut off from the network, and needs no start. "
-                + "If the process is gone, look for a kill or a reboot in the logs of the machine or container.");
+            "Check whether Kafka is still running. If it is, look for a long pause or a network problem. If it is not, look for "
+                + "a kill or a reboot in the logs of the machine or container.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

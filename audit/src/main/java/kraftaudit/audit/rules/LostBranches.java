@@ -70,8 +70,8 @@ final class LostBranches {
     /** The commands come in the order main branch, other branch. */
     private static Action choose(Analysis analysis, Branch other, String words) {
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Each command shows what you would lose by keeping that "
-            + "side, and how to save the affected messages.");
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Both only print a plan, which shows what you would "
+            + "lose and how to save the affected messages.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
             String copy = Stream.concat(side.holders().stream(), side.copies().stream()).findFirst().orElse("COPY");
             recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "
@@ -126,8 +126,8 @@ final class LostBranches {
             .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since you copied these files, copy the log "
                 + "directory again and repeat the audit."))
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
-            .needs(choose(analysis, branch, "Choose which side to keep. The first command is for " + split.main().name()
-                + ", and the second for " + split.other().name() + "."));
+            .needs(choose(analysis, branch, "Choose which side to keep. The first command keeps " + split.main().name()
+                + ", and the second keeps " + split.other().name() + "."));
     }
 
     private static String howItWon(MinorityLeader leader) {
@@ -147,8 +147,8 @@ final class LostBranches {
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
             .because(writer + " wrote the change" + When.text(" at ", change.appended().timestamp()) + " (metadata offset "
                 + change.offset() + "). The files of " + Copies.owners(analysis, change.holders())
-                + " still contain the lost change, so do not use those files to recover the quorum. Kafka discards the change "
-                + "there at the next start.");
+                + " still contain the lost change, so do not use those files to recover the quorum. A node discards the lost "
+                + "change when it rejoins the quorum.");
         return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER, howToRepeat(change)));
     }
 

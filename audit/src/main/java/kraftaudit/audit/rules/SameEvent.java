@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Assessment;
@@ -53,14 +54,18 @@ final class SameEvent {
         this.nodes = nodes;
         symptoms = new Symptoms(away(input, nodes, troubles));
         for (Incident incident : analysis.unplanned()) {
-            StatedCause.of(incident).stream().filter(cause -> !killedOthers(incident, cause.node()))
+            StatedCause.of(incident).stream().filter(cause -> isOnlyCause(incident, cause.node()))
                 .forEach(cause -> incidents.computeIfAbsent(cause.line(), line -> new ArrayList<>()).add(incident));
         }
     }
 
-    /** The error of one node must not stand for an incident in which others were killed. */
-    private static boolean killedOthers(Incident incident, int node) {
-        return incident.absences().stream().anyMatch(absence -> absence.node() != node && absence.cause() == CauseKind.KILLED);
+    /** The trouble of one node must not stand for an incident in which others failed for another reason. */
+    static boolean isOnlyCause(Incident incident, int node) {
+        Set<CauseKind> own = incident.absences().stream().filter(absence -> absence.node() == node)
+            .map(absence -> absence.blame().kind()).collect(Collectors.toSet());
+        return incident.absences().stream().filter(absence -> absence.node() != node).map(absence -> absence.blame().kind())
+            .filter(kind -> kind.isShown() && kind != CauseKind.STOPPED)
+            .allMatch(kind -> kind != CauseKind.KILLED && own.contains(kind));
     }
 
     /** The nodes that any source shows to be down or out of reach at the end. */

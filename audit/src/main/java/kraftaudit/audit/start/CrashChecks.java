@@ -241,8 +241,8 @@ final class CrashChecks {
             "The files do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
             .because("The replicas of a partition end at different offsets. That is normal for files that were copied from "
                 + "running nodes, and nothing in these files shows a crash.")
-            .needs(Action.of(Type.CHECK, "If all nodes are down, run this command to check that a start is safe, and follow "
-                + "its plan instead. Otherwise skip this step.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "If all nodes are down now, run this command before you start any, and follow the "
+                + "steps that it prints.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

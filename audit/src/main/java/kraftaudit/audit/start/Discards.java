@@ -89,7 +89,7 @@ final class Discards {
             why = IncidentWords.sentence(name + " lacks " + OffsetWords.some(offsets))
                 + " Consumers would miss those whenever it leads.";
         } else if (wasRepaired) {
-            why += " The folder OLD of the earlier repair may have them already. Saving them again does no harm.";
+            why += " The backup from the earlier repair may have them already. Saving them again does no harm.";
         }
         if (reason == Reason.UNUSED_FOLDER) {
             why += " They are in " + Names.some(folders.stream().map(Replica::place)) + ".";

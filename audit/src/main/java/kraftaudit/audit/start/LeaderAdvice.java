@@ -62,7 +62,8 @@ public final class LeaderAdvice {
 
     /** Elects the best of the other replicas while a broker is down; no steps if there is none. */
     private static List<Action> without(Analysis analysis, int broker, List<Outlook> partitions) {
-        String condition = "Do this only if broker " + broker + " cannot come back. The messages that only it holds are then lost. ";
+        String condition = "Do this only if broker " + broker + " cannot come back, because you lose the messages that only "
+            + "it holds. ";
         Set<Integer> online = online(analysis);
         Map<Entity, List<Integer>> orders = new LinkedHashMap<>();
         for (Outlook outlook : partitions) {

@@ -151,20 +151,12 @@ final class MessageChecks {
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
-            : renaming(spare);
+            : "Restore the original folder " + (spare.size() == 1 ? "name" : "names") + " of " + BrokerRows.names(spare)
+                + ". The script also moves the old index files aside, so that retention does not delete the messages too early";
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
         found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
             DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)
             .assessed(assessment -> assessment.saying(summary).because(cause + ".")));
-    }
-
-    /** A folder whose end is unknown is saved first, because the gate cannot tell that the rename keeps its messages. */
-    private String renaming(List<Replica> spare) {
-        List<Replica> unread = spare.stream().filter(folder -> log(folder).isEmpty()).toList();
-        String rename = "Restore the original folder " + (spare.size() == 1 ? "name" : "names") + " of " + BrokerRows.names(spare)
-            + ". The script also moves the old index files aside, so that retention does not delete the messages too early";
-        return unread.isEmpty() ? rename : rename + ". This brings back the messages of " + BrokerRows.names(unread)
-            + ", so do not produce them again from a backup";
     }
 
     private Optional<ReplicaLog> log(Replica replica) {

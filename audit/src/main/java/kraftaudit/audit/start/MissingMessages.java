@@ -169,7 +169,8 @@ final class MissingMessages {
             .because(OffsetWords.meaning(names));
         if (losses == committed || losses == ifCrashed) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Later ones may "
-                + "have been committed too. New messages reuse the lost offsets, so consumers can skip some.")
+                + "have been committed too. New messages will reuse the lost offsets, so consumers that are already past them "
+                + "may miss those new messages.")
                 .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
                     + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
                     "partition"))
@@ -179,7 +180,7 @@ final class MissingMessages {
             assessment = withCause(assessment);
         }
         if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
-            assessment = assessment.because("An earlier repair may have saved some of them: look in its folder OLD.");
+            assessment = assessment.because("An earlier repair may have saved some of them: look in its backup folder (OLD).");
         }
         return Optional.of(new Problem(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
             Where.nowhere(), what + ": " + offsets, List.of(), Optional.of(assessment)));

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
@@ -214,8 +215,9 @@ record IncidentCauses(Incident incident, Naming naming) {
 
     private String outOfSync() {
         List<Integer> brokers = incident.nodes(Episode.Type.OUT_OF_SYNC);
-        return naming.of("broker", brokers) + Names.verb(brokers.size(), "is", "are") + " online but not back in sync for "
-            + IncidentWords.partitions(incident.reach(Episode.Type.OUT_OF_SYNC), "");
+        Reach reach = incident.reach(Episode.Type.OUT_OF_SYNC);
+        return naming.of("broker", brokers) + Names.verb(brokers.size(), "is", "are") + " online but out of sync for "
+            + Names.count(reach.partitions(), "partition") + " in " + RoutineWords.topics(reach);
     }
 
     private String stuck() {

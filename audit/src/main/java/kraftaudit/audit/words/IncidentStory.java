@@ -76,7 +76,7 @@ final class IncidentStory {
         } else if (down.isEmpty() && clauses.size() == 1 && causes.wentOn().isEmpty()) {
             say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
         } else if (down.isEmpty() && hasTwoKnownCauses()) {
-            sayCauses();
+            say(IncidentCauses.joined(clauses) + " (the trouble began " + beginning() + ")");
             say(IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();
@@ -113,10 +113,15 @@ final class IncidentStory {
             + ", and was still going on at the end of the log");
     }
 
+    private String beginning() {
+        boolean earlier = incident.beganEarlier() || incident.from().checkpoint();
+        return (earlier ? "at or before " : "at ") + TimeWords.second(incident.began());
+    }
+
     private void withoutOutage() {
         List<Absence> explained = causes.explained();
         long from = incident.began();
-        String at = (incident.beganEarlier() || incident.from().checkpoint() ? "at or before " : "at ") + TimeWords.second(from);
+        String at = beginning();
         if (isAllAboutWhoIsDown(explained)) {
             boolean running = explained.stream().allMatch(Absence::isUnheard);
             String they = down.size() == 1 ? "it is" : "they are";
@@ -133,7 +138,8 @@ final class IncidentStory {
         }
         sayWhoIsDown();
         if (isState()) {
-            say(IncidentCauses.joined(clauses) + (isLogEnd() ? "" : ", starting " + at));
+            say(IncidentCauses.joined(clauses));
+            say((isLogEnd() ? "the shortest log ends " : "that began ") + at);
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {

@@ -139,7 +139,7 @@ public final class RoutineWords {
     }
 
     /** A bare name such as {@code keep} would read as a word of the sentence. */
-    private static String topics(Reach reach) {
+    static String topics(Reach reach) {
         if (reach.topics().size() > 2) {
             return Names.count(reach.topics().size(), "topic");
         }

@@ -70,10 +70,11 @@ public final class CauseBenchmark {
         return List.of(Injection.FURTHER.get(seed / 2 % Injection.FURTHER.size()));
     }
 
-    /** Any 72 seeds in a row have every pair once. */
+    /** Any 72 seeds in a row have every pair once, and fewer seeds have a mixture. */
     private static List<Injection> pair(int seed) {
         int first = seed % Injection.SURVIVABLE.size();
-        return List.of(Injection.SURVIVABLE.get(first), Injection.ON_TOP.get((seed + 2 * first + first / 4) % Injection.ON_TOP.size()));
+        int second = (seed + 2 * first + first / 4) % Injection.ON_TOP.size();
+        return List.of(Injection.SURVIVABLE.get(first), Injection.ON_TOP.get(second));
     }
 
     private static List<Injection> faults(int seed) {

@@ -58,6 +58,7 @@ class AbsencesTest {
         "rightPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9093) could not be established.",
         "wrongPort", "WARN [RaftManager id=#] Connection to node 1 (c1/10.0.0.1:9099) could not be established.");
     private static final Map<String, String> ERRORS_AND_REMEDIES = Map.of(
+        "heap", "ERROR [BrokerServer id=#] Something failed (a.B)\njava.lang.OutOfMemoryError: Java heap space",
         "bootstrap", "INFO [RaftManager id=#] Disconnecting from node -2 due to request timeout.",
         "fenced", "INFO [QuorumController id=#] Fencing broker 11 because its session has timed out.",
         "unfenced", "INFO [QuorumController id=#] The request from broker 11 to unfence has been granted",
@@ -183,6 +184,8 @@ class AbsencesTest {
         FROZEN       | 11 109 fetch
         FROZEN       | 11 109 late
         FROZEN       | 11 50 fetch; 11 109 fetch
+        OUT_OF_MEMORY | 11 93 fetch; 11 97 fetch; 11 105 heap
+        CUT_OFF      | 11 93 fetch; 11 97 fetch; 11 115 signal; 11 116 stopped; 11 118 start; 11 119 heap
         NOT_SHOWN    | 11 50 fetch
         SLOW_NETWORK | 11 97 heartbeat; 12 97 heartbeat
         NOT_SHOWN    | 11 97 heartbeat; 12 97 heartbeat; 1 99 busy

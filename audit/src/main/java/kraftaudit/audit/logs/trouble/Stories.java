@@ -139,17 +139,17 @@ public final class Stories {
     private static Tale survived(LogTrouble trouble, String who) {
         List<LogEvent> events = trouble.events();
         return reporting(who + " reported a problem" + at(events.get(0).first()), events)
-            .then(repeats(events).filter(any -> count(events) > 1)).then(outcome(trouble));
+            .then(repeats(events).filter(any -> count(events) > 1)).then(outcome(trouble, who));
     }
 
-    private static Optional<String> outcome(LogTrouble survived) {
+    private static Optional<String> outcome(LogTrouble survived, String who) {
         return survived.ended().map(remedy -> "the errors stopped when " + switch (remedy) {
             case PEER_STARTED -> "another node was restarted";
             case BROKER_UNFENCED -> "a broker was unfenced";
             case NEW_LEADER -> "the quorum had a new leader";
             case ISR_CHANGED -> "replicas were back in sync";
             case CREDENTIAL_STORED -> "a credential was stored";
-            case ADDRESS_CORRECTED -> "the node was restarted with a different address in controller.quorum.voters";
+            case ADDRESS_CORRECTED -> who + " was restarted with a different address in controller.quorum.voters";
         }).or(() -> Optional.of("the process kept running").filter(any -> wentOn(survived)));
     }
 

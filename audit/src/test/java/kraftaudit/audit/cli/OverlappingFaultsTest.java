@@ -1,0 +1,92 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CausesTest.assertHas;
+import static kraftaudit.audit.cli.CausesTest.audit;
+import static kraftaudit.audit.cli.CausesTest.first;
+import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** No fault hides another. The file truth.md in each archive says what was done to the cluster. */
+class OverlappingFaultsTest {
+    private static final String POWER_LOSS = "../samples/emergencies/power-loss.tar.xz";
+
+    private static String input(String name) {
+        return "src/test/causes/" + name + ".tar.xz";
+    }
+
+    private static List<String> steps(JsonNode audit) {
+        return audit.get("plan").valueStream().map(step -> step.get("action").asText() + " " + step.get("nodes")).toList();
+    }
+
+    @Test
+    void aFreezeIsFoundAlthoughTheMetadataLogStandsStill() throws Exception {
+        JsonNode audit = audit(input("killed-and-frozen"));
+
+        assertHas(first(audit, "summary"), "node 3 is down, and node 1 does not answer");
+        assertHas(typedDiagnoses(audit).toString(), "DOWN KILLED [3]", "DOWN FROZEN [1]");
+        assertEquals(List.of("CHECK [1]", "CHECK [3]", "START [3]"), steps(audit));
+    }
+
+    @Test
+    void logsAndIncidentsNameTheSameCauses() {
+        assertHas(Ran.run("logs", input("killed-and-frozen")).flat(), "20:22:51Z, node 1 froze", "20:22:42Z, node 3 was killed");
+        assertHas(Ran.run("incidents", input("killed-and-frozen")).flat(), "20:22:51Z, node 1 froze", "has no leader at the end");
+        for (String command : List.of("audit", "logs", "incidents")) {
+            assertHas(Ran.run(command, input("wrong-address-and-frozen")).flat(), "advertised.listeners", "ode 3 froze");
+        }
+    }
+
+    @Test
+    void theNodeThatRanThroughoutHasNotCrashed() throws Exception {
+        JsonNode audit = audit(input("failed-start-and-full-disk"));
+
+        assertEquals("DOWN DISK_FULL [1]", typedDiagnoses(audit).get(0));
+        assertHas(first(audit, "cause"), "Node 3 failed to start", "The quorum has no leader");
+        assertEquals(List.of("CHECK [1]", "CHANGE_SETTING [3]", "START [1,3]"), steps(audit).subList(0, 3));
+    }
+
+    @Test
+    void aLossNamesWhatHappenedToTheDisk() throws Exception {
+        assertEquals(List.of("LOST POWER_LOSS [3]", "DOWN DISK_ERROR [1]"),
+            typedDiagnoses(audit(input("read-only-and-power-loss"))));
+    }
+
+    @Test
+    void aWrongAddressAndAFreezeAreTwoDiagnoses() throws Exception {
+        JsonNode audit = audit(input("wrong-address-and-frozen"));
+
+        assertHas(typedDiagnoses(audit).toString(), "DOWN SETTING [1]", "DOWN FROZEN [3]");
+        assertEquals(List.of("CHECK [3]", "CHANGE_SETTING [1]", "RESTART [1]"), steps(audit));
+    }
+
+    @Test
+    void whatWentWrongIsNoRoutine() throws Exception {
+        for (String name : List.of("failed-start-and-full-disk", "wrong-address-and-frozen")) {
+            String routine = Ran.run("incidents", input(name)).flat().split("Routine: ")[1];
+
+            assertFalse(routine.contains("at the end of the log"), routine);
+        }
+    }
+
+    @Test
+    void aMistypedNodeIdDoesNotHideACrash() {
+        Ran ran = Ran.run("audit", "--stopped=123", POWER_LOSS);
+
+        assertHas(ran.flat(), "ACT NOW If nodes 1, 2 and 3 are down");
+        assertHas(ran.err(), "--stopped lists node 123");
+    }
+
+    /** Had nodes 1 and 3 been running, the log would go on after that of node 2. */
+    @Test
+    void namingTooFewStoppedNodesGetsACheckBeforeTheStart() throws Exception {
+        JsonNode audit = audit("--stopped=2", POWER_LOSS);
+
+        assertHas(audit.get("diagnoses").toString(), "If nodes 1 and 3 have crashed");
+        assertEquals(List.of("CHECK []", "START [2]"), steps(audit));
+    }
+}
