@@ -121,7 +121,8 @@ final class WrittenLogParser {
             case "dirs" -> DataValues.logDirectories(words.id(), words.epoch(), new Uuid(words.id() + 2000, 1));
             case "unregister" -> DataValues.unregisterBroker(words.id(), words.epoch());
             case "ids" -> DataValues.producerIds(words.id(), words.epoch(), words.number("next", 1000));
-            case "controller" -> DataValues.registerController(words.id(), new Uuid(words.id() + 3000, 1), 33);
+            case "controller" -> DataValues.registerController(words.id(),
+                new Uuid(words.id() + 3000, words.number("process", 1)), 33);
             default -> throw new IllegalArgumentException("not a data record: " + words);
         };
     }

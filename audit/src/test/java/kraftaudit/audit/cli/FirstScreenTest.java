@@ -88,7 +88,21 @@ class FirstScreenTest {
         WrittenLog.of(history).node("kRaftAuditSampleClust0", 1, 1).staticQuorumState(1, 9, List.of(1))
             .write(folder.resolve("node1"));
         String said = Ran.run("audit", folder.toString()).flat();
-        assertFalse(said.contains("elected a leader 9 times") || said.contains("may have later records"), said);
+        assertFalse(said.contains("E10") || said.contains("may have later records"), said);
+    }
+
+    @Test
+    void leadersThatHandOverForTheirRestartsMakeNoStorm(@TempDir Path folder) {
+        for (boolean restarts : List.of(true, false)) {
+            StringBuilder history = new StringBuilder("static 1 2 3; lead 1; mv 21; controller 1; controller 2; controller 3");
+            for (int i = 1; i <= 6; i++) {
+                history.append("; lead ").append(i % 3 + 1).append("; noop 4");
+                history.append(restarts ? "; controller " + ((i - 1) % 3 + 1) + " process " + (i + 1) : "");
+            }
+            Path node = folder.resolve("restarts-" + restarts);
+            WrittenLog.of(history.toString()).node("kRaftAuditSampleClust0", 1, 1).write(node);
+            assertEquals(!restarts, Ran.run("incidents", node.toString()).flat().contains("7 elections"));
+        }
     }
 
     @Test
