@@ -22,8 +22,8 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "found with record key " + profile.apiKey()
-            + ", starting at metadata.version level " + profile.firstLevel() + ". By default kraft-audit expects key "
+        return Profiles.replacedBy(profile).map(assumed -> "stored as metadata record type " + profile.apiKey()
+            + " from metadata.version level " + profile.firstLevel() + " onwards. By default kraft-audit expects type "
             + assumed.apiKey() + " and level " + assumed.firstLevel() + ", but it accepts others because KIP-1262 is not final. "
             + "To require this cluster's numbers in future audits, add --profile " + Profiles.numbers(profile));
     }

@@ -79,7 +79,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
             .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
         if (!doubts.isEmpty() && StoppedAnswer.of(history()).isPresent()) {
-            doubts.add("If all nodes were stopped when you copied the files, add --stopped so that the audit can prove more.");
+            doubts.add("If all nodes were stopped when you copied the files, add --stopped and the audit may be able to tell.");
         }
         Undecided.unused(history()).ifPresent(why -> doubts.add("--high-watermark " + why + "."));
         if (cut) {

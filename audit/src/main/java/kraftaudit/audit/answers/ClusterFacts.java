@@ -68,8 +68,7 @@ final class ClusterFacts {
         if (quorum.voters().isEmpty()) {
             open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
         } else if (quorum.hasNoLeader()) {
-            open.add("The quorum was stopped when the files were copied, so they do not show whether it will elect a leader "
-                + "again.");
+            open.add("Too few controllers were running to form a quorum, so the audit cannot confirm that the quorum works.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
             open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "

@@ -104,7 +104,8 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
                 : "it lacks " + English.count(best.lacksUnproven(), "record") + " that other nodes may have committed");
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
-            reasons.add(names.apply(recovery.missing().stream().map(Voter::id).distinct().toList()) + " may have later records");
+            List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().toList();
+            reasons.add("the missing metadata of " + names.apply(missing) + " may have had later records");
         }
         return reasons;
     }

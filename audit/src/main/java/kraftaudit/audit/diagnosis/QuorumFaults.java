@@ -249,7 +249,8 @@ final class QuorumFaults {
 
     private static String checkFails(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        return provisional ? "The provisional KIP-1262 check fails: " : "The cluster id check fails: ";
+        return provisional ? "The cluster id check fails (provisional, as KIP-1262 is not final): " : "The cluster id check "
+            + "fails: ";
     }
 
     private static Action checkBuild(Scene scene) {
@@ -265,7 +266,8 @@ final class QuorumFaults {
             + "format every new node with --cluster-id. Without the cluster id record, a new node cannot learn the id from the "
             + "quorum.");
         return switch (scene.finding().ruleId()) {
-            case "M10" -> new Fault(fails + "the cluster id record is missing, although this metadata.version requires it.",
+            case "M10" -> new Fault(fails + "the cluster id record is missing, although the cluster's metadata.version requires "
+                + "it.",
                 "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts "
                     + "this metadata.version as an unstable feature, but never writes the record.", build, keepId);
             case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",

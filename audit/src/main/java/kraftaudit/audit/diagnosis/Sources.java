@@ -73,7 +73,7 @@ public final class Sources {
         Extent extent = coverage.isComplete() && !absent.isEmpty() ? Extent.PARTIAL : coverage.extent();
         return new Examined(clusterId, Source.METADATA_LOG, extent, copied,
             extent == Extent.NOT_EXAMINED ? "" : examined, String.join("; ", missing),
-            nodes.quorum().worksWithout(absent) || isNew ? "" : "the log directories of " + nodes.brief(absent));
+            nodes.quorum().worksWithout(absent) || isNew ? "" : "the missing " + logsOf(absent.size()) + nodes.brief(absent));
     }
 
     private static String logsOf(int count) {

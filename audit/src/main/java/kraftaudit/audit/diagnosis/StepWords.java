@@ -97,8 +97,8 @@ final class StepWords {
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
                 : "Generate the repair script" + (who.isEmpty() || pods.isPresent() ? ""
                     : ", and copy the folder `" + Script.FOLDER + "` to " + who)
-                + ". The script deletes nothing: it keeps old files in a backup folder, which you choose with the variable OLD. "
-                + "Use --dry-run to preview a step.";
+                + ". The script deletes nothing: it keeps old files in a backup folder, which you choose with the environment "
+                + "variable OLD. Use --dry-run to preview a step.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();

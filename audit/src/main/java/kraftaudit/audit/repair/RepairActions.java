@@ -59,12 +59,12 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Back up the messages that Kafka would discard on startup. Their offsets are marked SAVED in offsets.csv, "
+        String text = "Save the messages that Kafka would discard on startup. Their offsets are marked SAVED in offsets.csv, "
             + "next to the script. You can read the backup with kafka-dump-log.sh --print-data-log, and later produce any "
             + "missing messages again.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " The script also truncates any replica that has a gap in its offsets, so that Kafka fetches it again from "
-                + "that point.";
+            text += " If a replica has a gap in its offsets, the script then truncates it where the gap begins. The broker "
+                + "later fetches the rest from the leader.";
         }
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
@@ -75,8 +75,8 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Make Kafka elect only complete replicas as leaders for "
-                + Names.count(repair.batch().elections().size(), "partition") + ". The script writes this change to the metadata "
+            : "Make Kafka elect only complete replicas as leaders. This affects "
+                + Names.count(repair.batch().elections().size(), "partition") + ". The script writes the change to the metadata "
                 + "log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1
                 ? "the affected topic." : "the affected topics.");
         actions.add(Action.keepDown(cluster.down()));

@@ -160,8 +160,8 @@ final class IncidentAssessments {
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
         if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble really began a few seconds earlier, because Kafka only fences a silent broker after a timeout "
-                + "(9 s by default).");
+            why.add("The trouble began a few seconds before the time shown, because Kafka only fences a silent broker after a "
+                + "timeout (9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ", when "

@@ -166,8 +166,8 @@ final class LostBranches {
         List<Integer> ids = newControllers.stream().flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
         String voters = ids.stream().distinct().sorted().map(String::valueOf).collect(Collectors.joining(","));
         return Assessment.of(Urgency.ACT_NOW, LostBranches.class, summary).as(Assessment.Role.CAUSE_OF_ALL).about(ids)
-            .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. Once the "
-                + "new log has grown as long as the old one, the old metadata is overwritten.")
+            .because("The new metadata log has the same cluster id as the old one, so Kafka cannot tell them apart. As the new "
+                + "log grows, it replaces the old metadata on the other nodes.")
             .needs(Action.of(Action.Type.STOP, ids, "Stop Kafka now."))
             .needs(Action.of(Action.Type.HOLD, "Do not start or restart any broker, and keep the files that you copied from "
                 + owner + "."))

@@ -106,7 +106,8 @@ final class RepeatedTrouble {
             .needs(times == 1 ? List.of()
                 : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
         return pattern.nodes().isEmpty()
-            ? assessment.because((times == 1 ? "The" : "Each time, the") + " quorum elected another leader.") : assessment;
+            ? assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the leader, and "
+                + "elected another one.") : assessment;
     }
 
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {

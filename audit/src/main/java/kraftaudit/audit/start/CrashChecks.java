@@ -199,7 +199,8 @@ final class CrashChecks {
         } else if (committedBeyond(worst) == 0) {
             return worst.partition() + " is shorter" + onLeader + " than on " + nodes.name(List.of(worst.broker()));
         }
-        return worst.partition() + " ends at offset " + leader.get().log().end() + onLeader + ", but was committed up to offset "
+        return worst.partition() + " ends at offset " + leader.get().log().end() + onLeader + ", but was committed at least up "
+            + "to offset "
             + served(worst, worst.broker()).orElseThrow().committedEnd();
     }
 

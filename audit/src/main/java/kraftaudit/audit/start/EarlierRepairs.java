@@ -9,10 +9,11 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.fix.MetadataRepair;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.crash.Liveness;
@@ -43,9 +44,10 @@ final class EarlierRepairs {
     }
 
     private static Problem done(Analysis analysis, Event.ProducerIds mark) {
-        String what = "kraft-audit repaired the metadata log after the crash at "
-            + TimeWords.second(mark.at().timestamp()) + " (in leader epoch " + mark.at().epoch() + ")";
-        Assessment assessment = Assessment.of(Urgency.OVER, mark, what + ".").at(mark.at().timestamp())
+        String what = "a kraft-audit repair script was run on the metadata log, after the crash at "
+            + TimeWords.second(mark.at().timestamp());
+        Assessment assessment = Assessment.of(Urgency.OVER, mark, IncidentWords.sentence(what)).at(mark.at().timestamp())
+            .because("The repair is in leader epoch " + mark.at().epoch() + ".")
             .because("The repair let only complete replicas lead. Kafka may call the first elections after it unclean, but they "
                 + "lose nothing.");
         if (mark.at().offset() == analysis.last().offset()) {

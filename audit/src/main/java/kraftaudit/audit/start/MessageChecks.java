@@ -23,6 +23,7 @@ import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.LossWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.ReplicaLog;
@@ -139,7 +140,7 @@ final class MessageChecks {
     }
 
     private void startsEmpty(Why why, List<Replica> spare) {
-        String loss = (spare.size() == 1 ? "partition " : "") + BrokerRows.names(spare)
+        String loss = (spare.size() == 1 ? "partition " : "partitions ") + Names.some(spare.stream().map(Replica::partition))
             + " would start empty and lose " + count(spare);
         String places = Problem.some(spare.stream().map(Replica::place));
         String cause = switch (why) {

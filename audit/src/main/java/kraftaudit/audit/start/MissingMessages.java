@@ -199,11 +199,13 @@ final class MissingMessages {
             return Optional.empty();
         }
         List<String> names = List.copyOf(openTransactions.keySet());
-        String what = Names.partitions(names.stream()) + Names.verb(names.size(), "ends", "end") + " in an open transaction, "
-            + "whose commit marker may have been lost in the crash";
+        String what = (names.size() == 1 ? "partition " : "partitions ") + Names.some(names.stream())
+            + Names.verb(names.size(), "ends", "end") + " with an unfinished "
+            + "transaction, which may have lost its commit marker in the crash";
         String offsets = names.stream().map(name -> name + " from offset " + openTransactions.get(name))
             .collect(Collectors.joining("; "));
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, MissingMessages.class, what + ".").affecting(names)
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, MissingMessages.class, IncidentWords.sentence(what))
+            .affecting(names)
             .because("Kafka aborts a transaction whose commit is lost. Its messages stay in the log, but consumers with "
                 + "read_committed skip them. No repair can prevent that.");
         return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,

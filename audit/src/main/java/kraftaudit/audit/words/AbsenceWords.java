@@ -64,11 +64,11 @@ public final class AbsenceWords {
                 + line + ").");
         }
         return switch (absence.cause()) {
-            case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. A "
-                + "reformatted disk would look the same.");
+            case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. That means "
+                + "that the disk was replaced or reformatted.");
             case DISK_RESTORED -> reported.map(line -> log + " shows a clean shutdown, but the next start found no "
-                + "clean-shutdown file (" + line + "). That file also goes missing if someone moves the data and leaves the "
-                + "hidden files behind.");
+                + "clean-shutdown file (" + line + "). Either the disk was restored, or the data was moved without the hidden "
+                + "file .kafka_cleanshutdown.");
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
                 + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition lacked its newest messages")
                 + " (" + event.line() + ").");
@@ -79,7 +79,7 @@ public final class AbsenceWords {
                 .filter(any -> reported.isEmpty()).or(() -> reported.map(line -> log + " shows when it resumed (" + line
                     + ")."));
             case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but requests between it and the "
-                + "other nodes failed (" + line + ")") + " The others could still reach each other.");
+                + "other nodes failed (" + line + ")") + " The other nodes could still reach each other.");
             case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their requests timed "
                 + "out ("
                 + line + ").");

@@ -150,7 +150,7 @@ final class IncidentStory {
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()
             && !IncidentWords.isCut(incident)) {
-            say("it was over after " + TimeWords.lasted(incident.lasted()));
+            say("the cluster was back to normal at " + TimeWords.second(incident.until().timestamp(), from));
         }
     }
 

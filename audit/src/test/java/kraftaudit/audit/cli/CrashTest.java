@@ -37,7 +37,7 @@ class CrashTest {
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka may elect a leader that lacks")
-            && said.contains("ends at offset 20 on broker 11, but was committed up to offset 30"), said);
+            && said.contains("ends at offset 20 on broker 11, but was committed at least up to offset 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
             + "or with this command, and add them to a new audit");
         assertFalse(said.contains("Start broker"), said);

@@ -52,7 +52,7 @@ public final class Stories {
             return Tale.of(node + " came back with an older copy of the disk", "it had shut down cleanly"
                 + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
                 + events.get(0).line() + ")",
-                "that file also goes missing if someone moves the data and leaves the hidden files behind");
+                "either the disk was restored, or the data was moved without the hidden file .kafka_cleanshutdown");
         }
         if (!trouble.standstills().isEmpty()) {
             return froze(trouble.standstills(), node);
