@@ -142,7 +142,7 @@ public final class PartitionsText {
         for (Episode election : elections(outlook)) {
             MessageLoss loss = analysis.replicas().loss(election);
             boolean open = loss.atMost().isEmpty() && loss.holder().isEmpty() && loss.epochStart().isPresent()
-                && analysis.replicas().dropped(election).isEmpty();
+                && analysis.replicas().dropped(election).isEmpty() && analysis.replicas().tailsCut(election).isEmpty();
             page.line(2, 4, "Unclean election of broker " + election.node() + " at "
                 + TimeWords.second(election.from().timestamp())
                 + ": " + LossWords.of(List.of(election), analysis.replicas()) + "."

@@ -24,6 +24,8 @@ import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ReplayOptions;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.LogState;
@@ -273,6 +275,15 @@ public final class Replicas {
         return textLogs.nodes().stream().flatMap(log -> log.truncations().stream())
             .filter(cut -> cut.partition().equals(partition.name()) && cut.time().utc().isPresent())
             .filter(cut -> cut.time().millis() >= from && cut.time().millis() < until).toList();
+    }
+
+    /** The lines in which replicas cut off what the winner of an unclean election lacked, above their own high watermarks. */
+    public List<LogEvent> tailsCut(Episode election) {
+        Optional<String> partition = election.partition().map(Entity::name);
+        return textLogs.nodes().stream().flatMap(log -> log.events().stream())
+            .filter(event -> event.is("TAIL_CUT") && event.field(Field.PARTITION).equals(partition))
+            .filter(event -> event.first().utc().orElse(-1) >= election.from().timestamp())
+            .filter(event -> Long.parseLong(event.fields().get(Field.OFFSET)) <= loss(election).epochStart().orElse(-1)).toList();
     }
 
     /** Every folder, as its own broker loads it. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
@@ -15,6 +16,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.replay.health.Incident;
 
 /** The diagnoses and the plan as text. Every command that advises prints them with this. */
 public final class TriageText {
@@ -92,14 +94,22 @@ public final class TriageText {
         }
     }
 
+    /** A possible loss ranks last because it is uncertain, not because it matters least. */
+    private static boolean isNeverFolded(Diagnosis diagnosis) {
+        boolean possibleLoss = diagnosis.urgency() == Urgency.UNCERTAIN
+            && diagnosis.incident().filter(Incident::mayLoseData).isPresent();
+        return diagnosis.urgency().isPressing() || possibleLoss;
+    }
+
     private static void further(Page page, Answers answers, boolean details) {
         List<Diagnosis> others = answers.triage().diagnoses().stream().skip(1).toList();
         if (others.isEmpty()) {
             return;
         }
-        long pressing = others.stream().filter(diagnosis -> diagnosis.urgency().isPressing()).count();
         boolean all = details || others.size() <= FURTHER + 1;
-        List<Diagnosis> shown = all ? others : others.subList(0, (int) Math.max(FURTHER, pressing));
+        Map<Boolean, List<Diagnosis>> byShown = IntStream.range(0, others.size()).boxed().collect(Collectors.partitioningBy(
+            i -> all || i < FURTHER || isNeverFolded(others.get(i)), Collectors.mapping(others::get, Collectors.toList())));
+        List<Diagnosis> shown = byShown.get(true);
         int width = shown.stream().mapToInt(diagnosis -> diagnosis.urgency().label().length()).max().orElse(0) + 2;
         page.heading("Also");
         for (Diagnosis diagnosis : shown) {
@@ -110,7 +120,7 @@ public final class TriageText {
                 diagnosis.why().forEach(sentence -> page.line(2 + width, 2 + width, sentence));
             }
         }
-        Map<Urgency, Long> folded = others.stream().skip(shown.size())
+        Map<Urgency, Long> folded = byShown.get(false).stream()
             .collect(Collectors.groupingBy(Diagnosis::urgency, TreeMap::new, Collectors.counting()));
         if (!folded.isEmpty()) {
             page.line(2, 4, "`kraft-audit audit --details` also lists " + English.and(folded.entrySet().stream()

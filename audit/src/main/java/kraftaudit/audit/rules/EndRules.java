@@ -171,18 +171,13 @@ final class EndRules {
         List<Integer> ids = List.of(node.id());
         String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
             + ", and has not fetched the metadata log since " + TimeWords.second(absence.from());
-        Action next = absence.isUnheard() ? Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()))
-            : node.liveness().isKnownDown() ? Action.start(ids) : askWhetherRunning(node);
+        Action start = node.liveness().isKnownDown() ? Action.start(ids) : AbsenceSteps.askWhetherRunning(ids);
+        List<Action> next = absence.isUnheard() ? AbsenceSteps.whileAway(absence)
+            : List.of(start, AbsenceSteps.afterwards(absence));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.DOWN, List.of(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
                 .blaming(node.blame())
                 .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name).stream().toList()).needs(next)));
-    }
-
-    private static Action askWhetherRunning(NodeHistory node) {
-        return Action.of(Action.Type.CHECK, List.of(node.id()),
-            "See whether Kafka is running. If it is not, repeat the audit with "
-            + "--stopped=" + node.id() + " to learn whether a start is safe.");
     }
 
     /** The failed calls decide what a copy that ends early leaves open. Other rules report every other absence. */
@@ -201,7 +196,7 @@ final class EndRules {
             .joining(List.copyOf(early)).blaming(node.blame()).at(silence.since().millis())
             .because(story.rest().orElseThrow()).because(AbsenceWords.disk(node, nodes::name).stream().toList())
             .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
-            .needs(askWhetherRunning(node));
+            .needs(AbsenceSteps.askWhetherRunning(ids));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found + " (" + silence.line() + ")", List.of(assessment));
     }
 }

@@ -34,6 +34,7 @@ import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Entity;
+import kraftaudit.replay.state.Origin;
 
 /** How urgent an incident is, and what it needs. All findings about one incident share it as their root cause. */
 final class IncidentAssessments {
@@ -75,7 +76,16 @@ final class IncidentAssessments {
         if (incident.type() == Incident.Type.ELECTION_STORM && !incident.lasts()) {
             return Histories.of(analysis).losesLeaderForKnownCause(incident) ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
         }
-        return same.isEmpty() ? whole : whole.joining(same).as(Assessment.Role.DETAIL);
+        if (!same.isEmpty()) {
+            return whole.joining(same).as(Assessment.Role.DETAIL);
+        }
+        return onlyWaitsForStarts() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
+    }
+
+    /** Whether the nodes that are still away were all shut down. Whatever keeps them from starting is then the cause. */
+    private boolean onlyWaitsForStarts() {
+        List<Absence> away = incident.absences().stream().filter(Absence::lasts).toList();
+        return !away.isEmpty() && away.stream().allMatch(absence -> absence.cause() == CauseKind.STOPPED);
     }
 
     /** A combined node whose copy is old is missed twice, at different times. */
@@ -153,7 +163,10 @@ final class IncidentAssessments {
         List<String> why = new ArrayList<>();
         byTopic("Offline partitions", incident.offline(), Episode.Type.OFFLINE).ifPresent(why::add);
         byTopic("Partitions below min ISR", incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR).ifPresent(why::add);
-        incident.absences().stream().sorted(Comparator.comparing(absence -> !absence.lasts()))
+        Set<Origin> harmful = incident.episodes().stream().filter(Episode::isOutage).map(outage -> outage.trigger().at())
+            .collect(Collectors.toSet());
+        incident.absences().stream().sorted(Comparator.comparing((Absence absence) -> !absence.lasts())
+                .thenComparing(absence -> !harmful.contains(absence.notice().at())))
             .flatMap(absence -> AbsenceWords.evidence(absence, this::name).stream()).findFirst().ifPresent(why::add);
         incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
             .flatMap(node -> AbsenceWords.disk(node, this::name).stream()).distinct().forEach(why::add);
@@ -164,15 +177,13 @@ final class IncidentAssessments {
                 + "timeout (9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
-            why.add("The outage ended at " + TimeWords.second(incident.until().timestamp()) + ", when "
-                + IncidentWords.end(incident, this::name) + ".");
+            why.add(IncidentWords.backOnline(incident, this::name));
         }
         if (!incident.before().isEmpty() && isRelated(incident.before().get(0))) {
             Change change = incident.before().get(0);
             List<String> keys = change.differences().stream().map(Difference::attribute).toList();
-            why.add("Someone changed " + Names.some(keys.stream()) + " on " + resource(change) + " about "
-                + TimeWords.lasted(Math.max(0, incident.began() - change.at().timestamp()))
-                + " before the trouble began. That may be a coincidence.");
+            why.add("Someone changed " + Names.some(keys.stream()) + " on " + resource(change) + " at "
+                + TimeWords.second(change.at().timestamp()) + ", shortly before the trouble began. That may be a coincidence.");
         }
         return why;
     }
@@ -251,7 +262,7 @@ final class IncidentAssessments {
         return incident.absences().stream().filter(absence -> !absence.lasts())
             .filter(absence -> absence.isUnheard() || absence.cause() == CauseKind.KILLED
                 || absence.cause() == CauseKind.POWER_LOSS)
-            .map(absence -> Action.of(Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()))).toList();
+            .map(AbsenceSteps::afterwards).toList();
     }
 
     /** @param away the absences that last */
@@ -259,7 +270,7 @@ final class IncidentAssessments {
         Set<Integer> stated = new HashSet<>(failed.isEmpty() ? Set.of() : explained.get());
         for (Absence absence : away) {
             if (absence.isUnheard() || absence.cause() == CauseKind.KILLED) {
-                add(actions, Type.CHECK, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
+                actions.addAll(AbsenceSteps.whileAway(absence));
                 stated.add(absence.node());
             } else if (absence.cause() == CauseKind.STOPPED) {
                 stated.add(absence.node());

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
@@ -109,11 +108,13 @@ final class LeaderAtEnd {
 
     private static Assessment deserted(Analysis analysis, Nodes nodes) {
         QuorumAtEnd quorum = nodes.quorum();
-        List<Integer> unsure = quorum.silent().stream().filter(id -> !quorum.down().contains(id)).toList();
-        String ids = unsure.stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action next = unsure.isEmpty() ? Action.start(quorum.down()) : Action.of(Action.Type.CHECK, unsure, "See whether Kafka "
-            + "is running. If it is not, repeat the audit with --stopped=" + ids + " to learn whether a start is safe.");
         List<Absence> failures = failures(analysis, quorum.silent());
+        List<Absence> running = failures.stream().filter(Absence::isUnheard).toList();
+        List<Integer> unsure = quorum.silent().stream().filter(id -> !quorum.down().contains(id))
+            .filter(id -> running.stream().noneMatch(absence -> absence.node() == id)).toList();
+        Action start = unsure.isEmpty() ? Action.start(quorum.down()) : AbsenceSteps.askWhetherRunning(unsure);
+        List<Action> next = Stream.concat(running.stream().flatMap(absence -> AbsenceSteps.whileAway(absence).stream()),
+            Stream.of(start)).toList();
         long time = failures.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
         String what = failures.size() == quorum.silent().size() ? English.and(AbsenceWords.clauses(failures, nodes::name))
             : nodes.name(quorum.silent()) + " fell silent";
@@ -206,7 +207,8 @@ final class LeaderAtEnd {
             .because((quorum.voters().size() == 1 ? "The quorum has only one voter. "
                 : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
-            .needs(Action.start(quorum.down()));
+            .needs(Action.start(quorum.down())).needs(quorum.down().stream()
+                .flatMap(id -> Histories.of(analysis).node(id).unstated().stream()).map(AbsenceSteps::afterwards).toList());
         List<Integer> unfenced = unfenced(analysis, nodes);
         if (unfenced.isEmpty()) {
             return noLeader;

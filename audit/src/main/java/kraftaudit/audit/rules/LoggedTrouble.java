@@ -139,7 +139,7 @@ final class LoggedTrouble {
             case SURVIVED -> ofSurvived(trouble, outdated);
             case UNRECOGNIZED -> Optional.of(Urgency.UNCERTAIN)
                 .filter(any -> trouble.node().nodeId().isPresent() && !sameEvent.passedWithIncidents(trouble));
-            case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN);
+            case TAILS_CUT -> Optional.of(Urgency.UNCERTAIN).filter(any -> !sameEvent.followsElections(trouble));
             case TRUNCATED, VANISHED -> Optional.empty();
         };
     }

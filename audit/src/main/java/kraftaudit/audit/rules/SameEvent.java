@@ -132,6 +132,12 @@ final class SameEvent {
             && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
     }
 
+    /** Whether its truncations are all part of what unclean elections cost. */
+    boolean followsElections(LogTrouble tailsCut) {
+        return analysis.unplanned().stream().flatMap(incident -> incident.of(Episode.Type.UNCLEAN_ELECTION).stream())
+            .flatMap(election -> analysis.replicas().tailsCut(election).stream()).toList().containsAll(tailsCut.events());
+    }
+
     /** Whether its errors were all logged during incidents that are over. */
     boolean passedWithIncidents(LogTrouble trouble) {
         return trouble.events().stream().allMatch(event -> analysis.unplanned().stream()

@@ -117,7 +117,8 @@ final class UncleanElections {
         String summary = IncidentWords.sentence(which(elections)
             + (urgency == Urgency.LOST ? " lost committed messages in " : " may have lost messages in ") + unclean(elections));
         List<String> why = List.of(IncidentWords.sentence(cost));
-        if (urgency == Urgency.LOST) {
+        boolean wasCut = elections.stream().anyMatch(election -> !analysis.replicas().tailsCut(election).isEmpty());
+        if (urgency == Urgency.LOST || urgency == Urgency.UNCERTAIN && wasCut) {
             // Only the first diagnosis is shown with its reasons, and the size of a loss belongs on the first screen.
             summary += " " + why.get(0);
             why = List.of();

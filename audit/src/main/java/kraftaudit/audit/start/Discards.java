@@ -12,6 +12,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
+import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
@@ -83,8 +84,10 @@ final class Discards {
         String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
         String name = nodes.name(List.of(node.id()));
+        boolean compared = reason != Reason.END_UNKNOWN && folders.stream().noneMatch(one -> one.why() == Why.NOT_COMPARED);
         String why = (reason == Reason.OTHER_BRANCH ? "The new leader lacks some messages. " : "")
-            + "These messages have to be saved from " + name + ": " + OffsetWords.some(offsets) + ".";
+            + (compared ? "These" : "The files do not show where the logs diverge, so all of these")
+            + " messages have to be saved from " + name + ": " + OffsetWords.some(offsets) + ".";
         if (reason == Reason.GAP) {
             why = IncidentWords.sentence(name + " lacks " + OffsetWords.some(offsets))
                 + " Consumers would miss those whenever it leads.";

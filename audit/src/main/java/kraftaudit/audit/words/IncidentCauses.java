@@ -129,17 +129,25 @@ record IncidentCauses(Incident incident, Naming naming) {
             : ", and the log does not show whether that was planned");
     }
 
+    private boolean isShutdown(Origin record) {
+        return incident.absences().stream()
+            .anyMatch(absence -> absence.cause() == CauseKind.STOPPED && absence.notice().at().equals(record));
+    }
+
     private List<Episode> failures() {
-        Set<Origin> shutdowns = incident.absences().stream().filter(absence -> absence.cause() == CauseKind.STOPPED)
-            .map(absence -> absence.notice().at()).collect(Collectors.toSet());
-        return incident.episodes().stream().filter(episode -> episode.isFailure() && !shutdowns.contains(episode.from()))
-            .toList();
+        return incident.episodes().stream().filter(episode -> episode.isFailure() && !isShutdown(episode.from())).toList();
+    }
+
+    /** Kafka records no controlled shutdown of a broker that leads nothing, but its text log can show one. */
+    private Cause asLogged(Cause cause) {
+        boolean shutDown = cause.type() == Cause.Type.STOPPED && isShutdown(cause.at());
+        return shutDown ? new Cause(Cause.Type.CONTROLLED_SHUTDOWN, cause.node(), cause.at()) : cause;
     }
 
     private Stream<Cause> triggers() {
         Set<Integer> silent = failures().stream().filter(down -> down.began().type() == Cause.Type.FENCED).map(Episode::node)
             .collect(Collectors.toSet());
-        return incident.episodes().stream().filter(episode -> !isOfQuorum(episode)).map(Episode::trigger)
+        return incident.episodes().stream().filter(episode -> !isOfQuorum(episode)).map(Episode::trigger).map(this::asLogged)
             .filter(cause -> cause.type() != Cause.Type.STOPPED || !silent.contains(cause.node()));
     }
 

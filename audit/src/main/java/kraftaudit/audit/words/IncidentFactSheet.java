@@ -18,8 +18,8 @@ public final class IncidentFactSheet {
         List<List<String>> facts = new ArrayList<>();
         Origin from = incident.from();
         facts.add(List.of("Began", began(incident)));
-        outage(facts, "Offline", incident, incident.offline(), most);
-        outage(facts, "Below min ISR", incident, incident.belowMinIsr(), most);
+        outage(facts, "Offline", incident, incident.offline(), Episode.Type.OFFLINE, most);
+        outage(facts, "Below min ISR", incident, incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR, most);
         reach(facts, "Unclean leader", incident.unclean(), most);
         if (!incident.unclean().isEmpty()) {
             facts.add(List.of("Messages", LossWords.of(incident, replicas)));
@@ -31,10 +31,10 @@ public final class IncidentFactSheet {
             facts.add(List.of("Last leader", "returned for " + Names.count(returned.partitions(), "partition")
                 + ". Kafka marks that as unclean; only what the crash kept from reaching the disk can be lost"));
         }
-        facts.add(incident.lasts() ? List.of("Not over", "it had lasted " + TimeWords.lasted(incident.lasted())
-            + " by the end of the log")
+        String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
+        facts.add(incident.lasts() ? List.of("Not over", "it had lasted " + lasted + " by the end of the log")
             : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + ", after "
-            + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + TimeWords.lasted(incident.lasted()) + ": "
+            + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted + ": "
             + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
         if (incident.before().size() > most) {
@@ -62,20 +62,20 @@ public final class IncidentFactSheet {
             + ")";
     }
 
-    private static void outage(List<List<String>> facts, String name, Incident incident, Reach reach, int most) {
+    private static void outage(List<List<String>> facts, String name, Incident incident, Reach reach, Episode.Type type,
+        int most) {
         if (!reach.isEmpty()) {
-            reach(facts, name, reach, IncidentWords.longest(incident, reach), most);
+            reach(facts, name, reach, IncidentWords.length(incident, reach, type), most);
         }
     }
 
     private static void reach(List<List<String>> facts, String name, Reach reach, int most) {
-        reach(facts, name, reach, reach.longest(), most);
+        reach(facts, name, reach, reach.longest() == 0 ? "" : " for up to " + TimeWords.lasted(reach.longest()), most);
     }
 
-    private static void reach(List<List<String>> facts, String name, Reach reach, long longest, int most) {
+    private static void reach(List<List<String>> facts, String name, Reach reach, String length, int most) {
         if (!reach.isEmpty()) {
-            facts.add(List.of(name, Names.count(reach.partitions(), "partition") + (longest == 0 ? ""
-                : " for up to " + TimeWords.lasted(longest))
+            facts.add(List.of(name, Names.count(reach.partitions(), "partition") + length
                 + (reach.lasting() == 0 ? "" : ", " + Names.number(reach.lasting()) + " still at the end") + ": "
                 + Names.byTopic(reach, most)));
         }

@@ -51,17 +51,31 @@ final class IncidentStory {
     }
 
     private void sayWhoIsDown() {
-        if (!down.isEmpty()) {
+        if (down.isEmpty()) {
+            return;
+        }
+        IncidentCauses present = new IncidentCauses(IncidentParts.lasting(incident), naming);
+        if (sentences.isEmpty() && isAllAboutWhoIsDown(present)) {
+            say(stillDown(present));
+        } else {
             say(brokersAre() + STILL_DOWN);
         }
     }
 
+    private String stillDown(IncidentCauses known) {
+        boolean running = known.explained().stream().allMatch(Absence::isUnheard);
+        boolean namesOtherNode = known.explained().stream().anyMatch(Absence::isCausedByLeader);
+        String they = down.size() == 1 ? "it is" : "they are";
+        return known.clauses().get(0) + ", and " + (namesOtherNode ? brokersAre() : they)
+            + (running ? " still fenced at the end of the log" : STILL_DOWN);
+    }
+
     /** Two causes fit into one sentence. */
-    private void sayCauses() {
-        if (clauses.size() == 2) {
-            say(IncidentCauses.joined(clauses));
+    private void sayCauses(List<String> some) {
+        if (some.size() == 2) {
+            say(IncidentCauses.joined(some));
         } else {
-            clauses.forEach(this::say);
+            some.forEach(this::say);
         }
     }
 
@@ -81,7 +95,7 @@ final class IncidentStory {
         } else {
             sayWhoIsDown();
             say(IncidentWords.outage(incident));
-            sayCauses();
+            sayCauses(clauses);
         }
         causes.silence().ifPresent(this::say);
         causes.wentOn().ifPresent(clause -> say("there was no restart: " + clause));
@@ -97,20 +111,25 @@ final class IncidentStory {
         Reach reach = Reach.of(episodes, incident.until());
         String state = (reach.partitions() == 1 ? "partition " + episodes.get(0).partition().orElseThrow().name() + " is"
             : Names.count(reach.partitions(), "partition") + " are") + (offline ? " offline" : " below min ISR");
+        IncidentCauses present = new IncidentCauses(IncidentParts.lasting(incident), naming);
+        List<String> now = present.clauses();
         if (incident.episodes().stream().allMatch(episode -> episode.trigger().type() == Cause.Type.CREATED)) {
             say(state + ", and " + (reach.partitions() == 1 ? "has been since it was" : "have been since they were")
                 + " created");
-        } else if (clauses.size() == 1) {
-            say(state + " after " + clauses.get(0));
-        } else if (hasTwoKnownCauses()) {
-            say(state + ": " + IncidentCauses.joined(clauses));
+        } else if (now.size() == 1) {
+            say(state + " after " + now.get(0));
+        } else if (now.size() == 2 && !present.explained().isEmpty()) {
+            say(state + ": " + IncidentCauses.joined(now));
         } else {
             say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
-            sayCauses();
+            sayCauses(now);
         }
         Origin from = reach.from().orElseThrow();
         say("the outage began " + (from.checkpoint() ? "before " : "at ") + TimeWords.second(from.timestamp())
             + ", and was still going on at the end of the log");
+        if (!now.equals(clauses)) {
+            say("over the whole incident, " + IncidentCauses.joined(clauses));
+        }
     }
 
     private String beginning() {
@@ -122,16 +141,12 @@ final class IncidentStory {
         List<Absence> explained = causes.explained();
         long from = incident.began();
         String at = beginning();
-        if (isAllAboutWhoIsDown(explained)) {
-            boolean running = explained.stream().allMatch(Absence::isUnheard);
-            String they = down.size() == 1 ? "it is" : "they are";
-            boolean namesOtherNode = explained.stream().anyMatch(Absence::isCausedByLeader);
-            say(at + ", " + clauses.get(0) + ", and " + (namesOtherNode ? brokersAre() : they)
-                + (running ? " still fenced at the end of the log" : STILL_DOWN));
+        if (isAllAboutWhoIsDown(causes)) {
+            say(at + ", " + stillDown(causes));
             return;
         }
         if (!down.isEmpty() && hasTwoKnownCauses() && causes.silence().isEmpty()) {
-            sayCauses();
+            sayCauses(clauses);
             sayWhoIsDown();
             say("the trouble began " + at);
             return;
@@ -146,7 +161,7 @@ final class IncidentStory {
             say(at + ", " + causes.all());
         } else {
             say(causes.silence().orElseThrow() + ", starting at " + TimeWords.second(from));
-            sayCauses();
+            sayCauses(clauses);
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()
             && !IncidentWords.isCut(incident)) {
@@ -155,9 +170,9 @@ final class IncidentStory {
     }
 
     /** Whether it has one known cause, and that took down just the brokers that are down at the end. */
-    private boolean isAllAboutWhoIsDown(List<Absence> explained) {
-        boolean sameNodes = !down.isEmpty() && explained.stream().map(Absence::node).sorted().toList().equals(down);
-        return sameNodes && clauses.size() == 1 && causes.silence().isEmpty();
+    private boolean isAllAboutWhoIsDown(IncidentCauses some) {
+        boolean sameNodes = !down.isEmpty() && some.explained().stream().map(Absence::node).sorted().toList().equals(down);
+        return sameNodes && some.clauses().size() == 1 && some.silence().isEmpty();
     }
 
     /** Whether one time cannot stand for all its causes. */

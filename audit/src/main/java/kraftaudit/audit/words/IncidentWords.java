@@ -125,7 +125,7 @@ public final class IncidentWords {
         Reach reach = Reach.of(episodes, incident.until());
         return silentSince(incident, reach)
             .map(from -> were(episodes, reach) + how
-                + " for up to " + TimeWords.lasted(longest(incident, reach)) + ", starting at " + TimeWords.second(from));
+                + length(incident, reach, episodes.get(0).type()) + ", starting at " + TimeWords.second(from));
     }
 
     /** Nobody is fenced without a quorum leader, so an outage that the next leader finds can have begun with the last one. */
@@ -136,10 +136,17 @@ public final class IncidentWords {
             .map(silence -> silence.began().time()).filter(from -> from < logged && !isCut(incident)).findFirst();
     }
 
-    /** For how many milliseconds a partition of an outage can have been in it. */
-    static long longest(Incident incident, Reach outage) {
+    /** For how long the partitions of an outage were in it; empty if no time passed. */
+    static String length(Incident incident, Reach outage, Episode.Type type) {
         Optional<Long> since = outage.lasting() > 0 ? Optional.empty() : silentSince(incident, outage);
-        return since.map(from -> outage.until().orElseThrow().timestamp() - from).orElse(outage.longest());
+        long longest = since.map(from -> outage.until().orElseThrow().timestamp() - from).orElse(outage.longest());
+        boolean noticedLate = since.isEmpty()
+            && incident.of(type).stream().anyMatch(one -> one.trigger().type() == Cause.Type.FENCED);
+        if (longest == 0) {
+            return "";
+        }
+        String atLeast = outage.partitions() == 1 ? " for at least " : ", the longest for at least ";
+        return (noticedLate ? atLeast : " for up to ") + TimeWords.lasted(longest);
     }
 
     /** Such as {@code 2 partitions are offline when the log ends (the first since ...)}. */
@@ -187,6 +194,16 @@ public final class IncidentWords {
         return end(incident, Naming.always(names));
     }
 
+    /** A sentence on when and how its partitions came back, for an incident that had some offline and is over. */
+    public static String backOnline(Incident incident, Function<List<Integer>, String> names) {
+        List<Episode> all = incident.of(Episode.Type.OFFLINE);
+        List<Episode> last = IncidentParts.lastStretch(all, incident.until());
+        return (last.size() < all.size() ? "There were several outages. The last one" : "The outage") + " ended at "
+            + TimeWords.second(incident.offline().until().orElseThrow().timestamp()) + ", when "
+            + IncidentCauses.joined(CauseWords.of(last.stream().flatMap(one -> one.ended().stream()), Naming.always(names)))
+            + ".";
+    }
+
     private static String end(Incident incident, Naming naming) {
         if (incident.lasts()) {
             return "it lasts when the log ends";
@@ -196,8 +213,8 @@ public final class IncidentWords {
         if (worst.stream().allMatch(episode -> episode.type() == Episode.Type.CONTROLLER_RESTART)) {
             return naming.of("controller", incident.nodes(Episode.Type.CONTROLLER_RESTART)) + " registered again";
         }
-        List<Cause> ends = worst.stream().filter(one -> one.type() != Episode.Type.UPGRADE).flatMap(one -> one.ended().stream())
-            .toList();
+        List<Cause> ends = IncidentParts.lastStretch(worst, incident.until()).stream()
+            .filter(one -> one.type() != Episode.Type.UPGRADE).flatMap(one -> one.ended().stream()).toList();
         long last = ends.stream().mapToLong(Cause::time).max().orElse(Long.MAX_VALUE);
         List<String> clauses = new ArrayList<>(CauseWords.of(ends.stream(), naming));
         if (incident.until().timestamp() - last > 1000) {

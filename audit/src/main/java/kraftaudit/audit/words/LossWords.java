@@ -7,6 +7,8 @@ import kraftaudit.audit.replicas.MessageLoss;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
 import kraftaudit.reader.node.MessageCount;
+import kraftaudit.replay.cluster.Field;
+import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -25,10 +27,22 @@ public final class LossWords {
     public static String of(List<Episode> elections, Replicas replicas) {
         List<MessageLoss> losses = elections.stream().map(replicas::loss).toList();
         List<String> dropped = dropped(elections.stream().flatMap(election -> replicas.dropped(election).stream()).toList());
-        if (!dropped.isEmpty() && losses.stream().allMatch(loss -> loss.atLeast() == 0 && loss.atMost().isEmpty())) {
+        boolean uncounted = losses.stream().allMatch(loss -> loss.atLeast() == 0 && loss.atMost().isEmpty());
+        if (uncounted && !dropped.isEmpty()) {
             return "the text logs show that committed messages were lost: " + Names.some(dropped.stream());
         }
+        List<LogEvent> cuts = elections.stream().flatMap(election -> replicas.tailsCut(election).stream()).toList();
+        if (uncounted && !cuts.isEmpty() && losses.stream().allMatch(loss -> loss.uncountedOffsets() == 0)) {
+            return "the text logs show that " + Names.some(cuts.stream().map(LossWords::range)) + " were dropped, and those "
+                + "messages may have been acknowledged";
+        }
         return replicas.areExamined() ? of(losses) : "only the partition folders can show how many messages were lost";
+    }
+
+    private static String range(LogEvent cut) {
+        long from = Long.parseLong(cut.fields().get(Field.OFFSET));
+        long count = Long.parseLong(cut.fields().get(Field.NUMBER));
+        return cut.fields().get(Field.PARTITION) + " offsets " + from + " to " + (from + count - 1);
     }
 
     /** Such as {@code orders-3 offsets 248 to 327}, for each truncation that dropped committed offsets. */

@@ -471,9 +471,9 @@ collect() {
         logs=$(cd -- "$2" && pwd) || return 2
         shift 2
     fi
-    given=$# result=0 notes= settings= empty= reported= folder=
+    given=$# result=0 notes= settings= empty= reported= folder= gone=
     while [ "$given" -gt 0 ]; do
-        if [ -f "$1" ] && [ -z "$settings" ] && [ "$# $empty" != '1 ' ]; then
+        if [ -f "$1" ] && [ -z "$settings" ] && [ "$# $empty$gone" != '1 ' ]; then
             settings=$1 given=$((given - 1))
             shift
             continue
@@ -482,6 +482,7 @@ collect() {
         if ! (cd -- "$1") 2>/dev/null; then
             # A node that has lost a disk is the one whose other directories are needed most.
             failed "$1"
+            case $1 in /*) gone=${1%/} ;; *) gone=$PWD/${1%/} ;; esac
             shift
             given=$((given - 1))
             continue
@@ -511,6 +512,7 @@ collect() {
         shift
         given=$((given - 1))
     done
+    [ -n "$folder" ] || folder=$gone reported=$gone found=empty
     [ -n "$folder" ] || return 2
     if [ $# = 0 ]; then
         # The settings and the text logs of a node that was never formatted are still worth an audit.

@@ -29,7 +29,7 @@ class OverlappingFaultsTest {
 
         assertHas(first(audit, "summary"), "node 3 is down, and node 1 does not answer");
         assertHas(typedDiagnoses(audit).toString(), "DOWN KILLED [3]", "DOWN FROZEN [1]");
-        assertEquals(List.of("CHECK [1]", "CHECK [3]", "START [3]"), steps(audit));
+        assertEquals(List.of("CHECK [1]", "CHECK [1]", "CHECK [3]", "START [3]"), steps(audit));
     }
 
     @Test
@@ -61,7 +61,7 @@ class OverlappingFaultsTest {
         JsonNode audit = audit(input("wrong-address-and-frozen"));
 
         assertHas(typedDiagnoses(audit).toString(), "DOWN SETTING [1]", "DOWN FROZEN [3]");
-        assertEquals(List.of("CHECK [3]", "CHANGE_SETTING [1]", "RESTART [1]"), steps(audit));
+        assertEquals(List.of("CHECK [3]", "CHECK [3]", "CHANGE_SETTING [1]", "RESTART [1]"), steps(audit));
     }
 
     @Test
@@ -87,6 +87,6 @@ class OverlappingFaultsTest {
         JsonNode audit = audit("--stopped=2", POWER_LOSS);
 
         assertHas(audit.get("diagnoses").toString(), "If nodes 1 and 3 have crashed");
-        assertEquals(List.of("CHECK []", "START [2]"), steps(audit));
+        assertEquals(List.of("CHECK []", "START [2]", "FOLLOW_UP [2]"), steps(audit));
     }
 }

@@ -252,13 +252,10 @@ public final class Incidents {
     /** A node that was killed during planned work is no part of it. */
     private void addWithIntent(Incident.Type type, EpisodeGroup group) {
         boolean hasStops = type == Incident.Type.RESTART || type == Incident.Type.BROKER_REMOVED;
-        Predicate<Episode> abrupt = hasStops ? intent.abruptIn(group) : episode -> false;
-        if (!group.any(abrupt)) {
-            found.add(facts.incident(withIntent(type, group), group));
-            return;
-        }
-        found.add(facts.incident(Incident.Type.UNEXPLAINED_RESTART, group.only(abrupt)));
-        EpisodeGroup rest = group.only(abrupt.negate());
+        List<EpisodeGroup> abrupt = hasStops ? EpisodeGroup.series(intent.abruptIn(group), Thresholds.SECOND) : List.of();
+        abrupt.forEach(failure -> found.add(facts.incident(Incident.Type.UNEXPLAINED_RESTART, failure)));
+        EpisodeGroup rest = abrupt.isEmpty() ? group
+            : group.only(episode -> abrupt.stream().noneMatch(failure -> failure.any(own -> own == episode)));
         if (!rest.episodes().isEmpty()) {
             found.add(facts.incident(withIntent(type, rest), rest));
         }

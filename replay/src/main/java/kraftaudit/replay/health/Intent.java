@@ -3,7 +3,7 @@ package kraftaudit.replay.health;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
@@ -51,15 +51,18 @@ final class Intent {
         return upgrade || isOneAfterAnother(stops) || stops.stream().anyMatch(this::isOrderly);
     }
 
-    /** Chooses the stops of a group that nobody can have wanted, and what followed from them. */
-    Predicate<Episode> abruptIn(EpisodeGroup group) {
+    /** The stops of a group that nobody can have wanted, each with what followed from it. */
+    List<EpisodeGroup> abruptIn(EpisodeGroup group) {
         // A handover can be slow. If other controllers restart in turn, only a text log can show that it was none.
         boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
         List<Absence> abrupt = notices.absences(group.episodes()).stream()
             .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !controllersRoll)).toList();
         List<Episode> stops = group.episodes().stream()
             .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent()).toList();
-        return episode -> stops.stream().anyMatch(stop -> follows(episode, stop) || notices.isBrokerOf(stop, episode));
+        Function<Episode, Optional<Episode>> stopOf = episode -> stops.stream()
+            .filter(stop -> follows(episode, stop) || notices.isBrokerOf(stop, episode)).findFirst();
+        return stops.stream().map(stop -> group.only(episode -> stopOf.apply(episode).orElse(null) == stop))
+            .filter(part -> !part.episodes().isEmpty()).toList();
     }
 
     private static boolean follows(Episode episode, Episode stop) {

@@ -1,0 +1,33 @@
+package kraftaudit.audit.rules;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.words.AbsenceWords;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
+
+/** What to do about a node that was killed, froze or was cut off, apart from starting it. */
+final class AbsenceSteps {
+    private AbsenceSteps() {
+    }
+
+    static List<Action> whileAway(Absence absence) {
+        List<Integer> ids = List.of(absence.culprit());
+        Action check = Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()));
+        if (absence.cause() != CauseKind.FROZEN || absence.isCausedByLeader()) {
+            return List.of(check);
+        }
+        return List.of(check, Action.of(Action.Type.CHECK, ids, "If Kafka stays frozen, kill it. Then audit new copies before "
+            + "you start it again."));
+    }
+
+    static Action askWhetherRunning(List<Integer> ids) {
+        return Action.of(Action.Type.CHECK, ids, "See whether Kafka is running. If it is not, repeat the audit with --stopped="
+            + ids.stream().map(String::valueOf).collect(Collectors.joining(",")) + " to learn whether a start is safe.");
+    }
+
+    static Action afterwards(Absence absence) {
+        return Action.of(Action.Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
+    }
+}
