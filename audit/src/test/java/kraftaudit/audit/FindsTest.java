@@ -202,9 +202,8 @@ class FindsTest {
         AuditReport report = audit("wrong-checkpoint");
         List<Finding> differ = Auditing.findings(report, "C11");
         assertEquals(List.of("node1"), differ.stream().map(f -> f.where().copy()).toList());
-        assertTrue(differ.get(0).found().startsWith("has lost users alice and bob, and has cleanup.policy and retention.ms "
-            + "of topic "
-            + "payments that the log does not have: stop it, move its checkpoints aside and copy in "
+        assertTrue(differ.get(0).found().startsWith("has lost users alice and bob, and has entries that the log does not have "
+            + "(cleanup.policy and retention.ms of topic payments): stop it, move its checkpoints aside and copy in "
             + "00000000000000000139-0000000005.checkpoint of node2; the log is right"), differ::toString);
         assertEquals(List.of("C11"), audit("wrong-checkpoint/node1").findings().stream().map(Finding::ruleId).toList());
         assertEquals(List.of(), Auditing.findings(audit("wrong-checkpoint/node3"), "C11"));

@@ -215,7 +215,7 @@ class HalfCopiedTest {
             }
         }
         String report = run(1, "audit", folder);
-        assertTrue(report.contains("meta.properties: no such file") && report.contains("quorum-state: no such file"), report);
+        assertTrue(report.contains("not include meta.properties") && report.contains("not include quorum-state"), report);
     }
 
     @Test
@@ -225,7 +225,7 @@ class HalfCopiedTest {
         Files.createDirectory(folder.resolve("node2"));
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);
-        assertTrue(report.contains("The audit needs a majority of the voters"), report);
+        assertTrue(report.contains("The audit needs files from a majority of the voters"), report);
         assertTrue(report.contains("node2: empty folder: nothing was copied to it"), report);
     }
 

@@ -50,7 +50,7 @@ final class PlantedWeek {
                 found.stream().map(one -> one.type() + " in slot " + (one.from().timestamp() - first) / (5 * HOUR)).toList(),
                 "seed " + seed);
             String headline = capture.answers().headline();
-            assertEquals(planted || lagged, !headline.startsWith("No") && !headline.startsWith("The audit needs a majority"),
+            assertEquals(planted || lagged, !headline.startsWith("No") && !headline.startsWith("The audit needs files from"),
                 headline);
         }
     }

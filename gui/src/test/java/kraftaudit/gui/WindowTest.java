@@ -49,7 +49,7 @@ class WindowTest extends LostVoterChange {
             opened.words("verdict"));
         assertTrue(findings.contains("3 diagnoses, the most urgent first\n"), findings);
         assertTrue(opened.words("verdict").contains("The addition of controller 4 was lost"));
-        opened.shows("summary", "What to do\nThis plan covers every diagnosis.\n1.\nIf you still want that change");
+        opened.shows("summary", "What to do\nThis plan covers every diagnosis.\n1.\nIf you still want that voter change");
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);
         assertTrue(state.contains("Appended on node1, node4\n1, 2, 3, 4\nlost, offset 54"), state);

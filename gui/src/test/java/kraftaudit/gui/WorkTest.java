@@ -101,7 +101,7 @@ class WorkTest {
             .flatMap(l -> l.items().stream()).toList();
         assertEquals(1, damage.size());
         assertTrue(damage.get(0).label().startsWith("CHECKSUM"), damage.get(0).label());
-        assertTrue(opened.words("verdict").contains("Damaged batch"), opened.words("verdict"));
+        assertTrue(opened.words("verdict").contains("is damaged: a batch"), opened.words("verdict"));
         opened.shows("summary", "checksum");
         opened.section(Drawer.Section.RECORD);
         opened.run(() -> opened.model().show(damage.get(0)));

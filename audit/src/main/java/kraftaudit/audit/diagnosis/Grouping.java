@@ -138,7 +138,7 @@ final class Grouping {
         Optional<Headline> headline = RuleDefaults.headline(scene);
         Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), headline.map(Headline::summary).orElse(""))
             .about(scene.node()).at(finding.where().timestamp().orElse(-1))
-            .because(headline.map(Headline::evidence).stream().toList()).because(page.causes());
+            .because(headline.map(Headline::evidence).orElse(List.of())).because(page.causes());
         String advice = String.join(" ", page.section("What to do"));
         if (finding.severity() == Severity.NOTE) {
             return List.of(assessment.as(Role.DETAIL));

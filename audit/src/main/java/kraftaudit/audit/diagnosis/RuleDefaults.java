@@ -1,5 +1,6 @@
 package kraftaudit.audit.diagnosis;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -62,19 +63,22 @@ final class RuleDefaults {
         return UNCERTAIN_NOTES.contains(finding.ruleId()) ? Optional.of(Urgency.UNCERTAIN) : Optional.empty();
     }
 
-    /** @param evidence a sentence on what shows it */
-    record Headline(String summary, String evidence) {
+    /** @param evidence sentences on what shows it */
+    record Headline(String summary, List<String> evidence) {
     }
 
     /** Empty if the message of the finding is short enough to serve as one. */
     static Optional<Headline> headline(Scene scene) {
         Finding finding = scene.finding();
+        List<String> seeThere = finding.where().place().isPresent() ? List.of(scene.evidence()) : List.of();
         return switch (finding.ruleId()) {
+            case "F01" -> Optional.of(new Headline("The audit may be incomplete, because it could not rely on "
+                + finding.subject() + ".", List.of(FindingWords.found(finding))));
             case "F14" -> Optional.of(new Headline("The files of " + scene.nodeName() + (finding.severity() == Severity.NOTE
                 ? " may lack" : " lack") + " part of its metadata log.",
-                FindingWords.found(finding)));
+                List.of(FindingWords.found(finding))));
             default -> Optional.ofNullable(HEADLINES.get(finding.ruleId()))
-                .map(words -> new Headline(words.formatted(scene.nodeName()), scene.evidence()));
+                .map(words -> new Headline(words.formatted(scene.nodeName()), seeThere));
         };
     }
 

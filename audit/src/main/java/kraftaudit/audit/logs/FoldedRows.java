@@ -70,6 +70,7 @@ final class FoldedRows {
             return variants.stream().map(same -> joined(same, "")).toList();
         }
         List<List<LogRow>> frequent = variants.stream().filter(same -> count(same) >= FREQUENT)
+            .filter(same -> !same.get(0).event().orElseThrow().fields().isEmpty())
             .sorted(Comparator.comparingLong(FoldedRows::count).reversed()).limit(MOST_VARIANTS - 1L).toList();
         List<List<LogRow>> rest = variants.stream().filter(same -> !frequent.contains(same)).toList();
         LogRow others = joined(rest.stream().flatMap(List::stream).toList(), ", and " + (rest.size() - 1) + " more like it");

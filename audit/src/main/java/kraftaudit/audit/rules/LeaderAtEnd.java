@@ -207,8 +207,7 @@ final class LeaderAtEnd {
             .because((quorum.voters().size() == 1 ? "The quorum has only one voter. "
                 : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
-            .needs(Action.start(quorum.down())).needs(quorum.down().stream()
-                .flatMap(id -> Histories.of(analysis).node(id).unstated().stream()).map(AbsenceSteps::afterwards).toList());
+            .needs(Action.start(quorum.down())).needs(afterKills(Histories.of(analysis), quorum.down()));
         List<Integer> unfenced = unfenced(analysis, nodes);
         if (unfenced.isEmpty()) {
             return noLeader;
@@ -216,6 +215,12 @@ final class LeaderAtEnd {
         List<Integer> all = Stream.concat(quorum.down().stream(), unfenced.stream()).toList();
         return noLeader.about(all).because(IncidentWords.sentence(nodes.name(unfenced) + Names.verb(unfenced.size(), "is", "are")
             + " down too")).needs(Action.start(unfenced));
+    }
+
+    /** If no node is left running, the cause is hardly that of a single process. */
+    private static List<Action> afterKills(Histories histories, List<Integer> down) {
+        return down.stream().filter(any -> histories.isAnySeenRunning()).flatMap(id -> histories.node(id).unstated().stream())
+            .map(AbsenceSteps::afterwards).toList();
     }
 
     /** A sentence for the voters that were killed, and one for those that were shut down. Other rules report other causes. */

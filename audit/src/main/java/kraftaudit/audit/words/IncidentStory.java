@@ -154,7 +154,9 @@ final class IncidentStory {
         sayWhoIsDown();
         if (isState()) {
             say(IncidentCauses.joined(clauses));
-            say((isLogEnd() ? "the shortest log ends " : "that began ") + at);
+            if (!isLogEnd()) {
+                say("that began " + at);
+            }
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             say(causes.all() + ", starting " + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {

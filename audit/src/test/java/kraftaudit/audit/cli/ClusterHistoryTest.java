@@ -50,7 +50,7 @@ class ClusterHistoryTest {
         settings-and-acls        | changes --outages | 0 | 1 is assumed | fewer replicas in sync
         settings-and-acls        | changes --kind config --name orders | 0 | log.retention.ms set to 60000 | reporter
         cluster-id-not-persisted | audit | 0 | with a note, M15 | FAILS
-        deleted-segments         | audit | 0 | UNCERTAIN The audit needs a majority of the voters | iolation
+        deleted-segments         | audit | 0 | UNCERTAIN The audit needs files from a majority | iolation
         migrated-quota           | audit | 0 | Migration dual write | C11
         foreign-record-at-key-30 | audit | 0 | F08 | F07
         """)

@@ -206,6 +206,14 @@ class CollectTest {
     }
 
     @Test
+    void theSettingsAreCollectedIfTheOnlyLogDirectoryIsGone() throws Exception {
+        Path settings = Files.writeString(folder.resolve("server.properties"), "node.id=6\n");
+        Ended ended = collect(List.of("sh"), folder.resolve("gone").toString(), settings.toString());
+        assertEquals(1, ended.code(), ended.err());
+        assertEquals(new Shell(0, ""), Shell.run("sh", folder, Map.of(), "tar -xOf out.tar | grep -q node.id=6"));
+    }
+
+    @Test
     void tarUnpacksItAndAFileThatGoesMissingIsAFinding() throws Exception {
         collect(List.of("sh"), node.toString());
         assertEquals(new Shell(0, ""), Shell.run("sh", folder, Map.of(), "mkdir x; tar -xmf out.tar -C x"));

@@ -54,8 +54,8 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Make Kafka elect only complete replicas as leaders for 14 "
-                + "partitions", "Start nodes 1, 2 and 3, in any order");
+            "Make Kafka elect only complete replicas as leaders. This affects 14 partitions", "Start nodes 1, 2 and 3, in any "
+                + "order");
     }
 
     /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */
@@ -80,7 +80,7 @@ class CrashTest {
     void aFolderThatWaitsForDeletionIsSavedIfItIsLongerThanEveryReplica() {
         String said = Ran.run("audit", Captures.folder("crash-after-reassignment").toString()).flat();
         assertTrue(said.contains("clicks-2 offsets 0 to 3"), said);
-        assertInOrder(said, "13: Save the messages that Kafka cannot keep", "Start controller 1 and brokers 11, 12 and 13");
+        assertInOrder(said, "13: Save the messages that Kafka would discard", "Start controller 1 and brokers 11, 12 and 13");
     }
 
     /** The disk of broker 13 is from before the topic was created again. Real Kafka elected it, with an empty log. */

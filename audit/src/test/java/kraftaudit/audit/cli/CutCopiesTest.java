@@ -69,7 +69,7 @@ class CutCopiesTest {
         String audit = Ran.run("audit", folder.toString()).flat();
         assertTrue(audit.startsWith("UNCERTAIN The files of controller 1 may lack part of its metadata log. [F14] Why The log "
             + "ends at offset 37, but "), audit);
-        assertTrue(audit.contains("committed the last 25 metadata records. The files may lack the end of the metadata log"),
+        assertTrue(audit.contains("committed the last 25 metadata records. A copy of the metadata log is cut short"),
             audit);
         assertMayLose("1");
         // Now only quorum-state shows it, by a leader who is not among the voters of this log.
@@ -166,6 +166,6 @@ class CutCopiesTest {
     @Test
     void oneOfThreeVotersIsNoCleanBill() {
         String audit = Ran.run("audit", Samples.folder("unclean-stop").resolve("node1").toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN The audit needs a majority of the voters"), audit);
+        assertTrue(audit.startsWith("UNCERTAIN The audit needs files from a majority of the voters"), audit);
     }
 }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,7 +108,15 @@ class EndStateTest {
         assertEquals("DOWN CUT_OFF [11]", typedDiagnoses(audit).get(0));
         assertFalse(audit.get("plan").findValuesAsText("action").contains("START"), audit::toString);
         assertFalse(Ran.run("logs", nodes).flat().contains("is down"));
-        assertTrue(Ran.run("logs", nodes).flat().startsWith("Node 11 is running, but its requests to the controllers fail."));
+        assertHas(Ran.run("logs", nodes).flat(), "node 11 was cut off from the controllers");
+        assertTrue(ofTextLogsAlone(nodes).startsWith("Node 11 is running, but its requests to the controllers fail."));
+    }
+
+    private static String ofTextLogsAlone(String nodes) throws Exception {
+        try (Stream<Path> files = Files.walk(Path.of(nodes))) {
+            Stream<String> logs = files.filter(file -> file.endsWith("logs")).map(Path::toString).sorted();
+            return Ran.run(Stream.concat(Stream.of("logs"), logs).toArray(String[]::new)).flat();
+        }
     }
 
     /**
@@ -118,8 +127,8 @@ class EndStateTest {
     void aKillIsNeitherRoutineNorPartOfEarlierTrouble() throws Exception {
         String nodes = input("idle-broker-killed");
         assertEquals("DOWN NOT_SHOWN [12]", typedDiagnoses(audit(nodes)).get(0));
-        assertHas(Ran.run("incidents", nodes).flat(), "Broker 12 lost a log directory. Began", "Nodes 3 and 12 were killed.",
-            "Node 12 failed to start at 2026-12-28 08:42:30Z");
+        assertHas(Ran.run("incidents", nodes).flat(), "Broker 12 lost a log directory. Began", "Node 3 was killed.",
+            "Node 12 was killed.", "node 12 failed to start at 2026-12-28 08:42:30Z");
     }
 
     /** Kafka 3.9.1, after SIGTERM for three controllers and two brokers. Only the brokers leave a file that says so. */
@@ -130,7 +139,7 @@ class EndStateTest {
 
     @Test
     void aMissingNodeStandsBeforeTheErrorsThatItCauses() throws Exception {
-        String logs = Ran.run("logs", input("two-of-three-killed")).flat();
+        String logs = ofTextLogsAlone(input("two-of-three-killed"));
         assertTrue(logs.startsWith("Node 1 is down, frozen or cut off."), logs);
     }
 

@@ -45,7 +45,7 @@ class ExplainCommandTest {
         "No meta.properties found in /data (have you run kafka-storage.sh to format the directory?) | never formatted",
         "Socket server failed to bind to 0.0.0.0:9092: Address already in use. | Another process listens",
         "Failed to acquire lock on file .lock in /data. A Kafka instance in another process is using it. | Another Kafka process",
-        "java.lang.OutOfMemoryError: Java heap space | even if the",
+        "java.lang.OutOfMemoryError: Java heap space | could not allocate memory",
         "Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response | formatted with a cluster id that differs",
         "Invalid receive (size = 369295617 larger than 104857600) | TLS on a plaintext port",
         "java.net.UnknownHostException: kafka-2 | not in DNS",

@@ -152,7 +152,7 @@ class ExportedLogsTest {
             + "(kafka.server.DynamicBrokerConfig)\norg.apache.kafka.common.config.ConfigException: Invalid value Dynamic thread "
             + "count update validation failed for num.io.threads=8, value should not be greater than double the current value 2 "
             + "for configuration Invalid dynamic configuration\n";
-        assertTrue(logs(paste).flat().contains("num.io.threads=8 is too far"));
+        assertTrue(logs(paste).flat().contains("num.io.threads=8 was refused"));
         assertEquals(1, Ran.run("explain", paste).flat().split("Next:").length - 1);
     }
 

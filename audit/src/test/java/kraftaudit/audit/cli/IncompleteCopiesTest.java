@@ -96,7 +96,7 @@ class IncompleteCopiesTest {
     @Test
     void aRecoveryDoesNotAskForFoldersThatAreThere() {
         String plan = Ran.run("recover", sample("formatted-again").toString(), "--from=node11", "--voters", "1", "--plan").flat();
-        assertTrue(plan.contains("On broker 12: Give each folder its original name back"), plan);
+        assertTrue(plan.contains("On broker 12: Restore the original folder name of solo-1"), plan);
         assertFalse(plan.contains("Copy the whole log directories too"), plan);
     }
 

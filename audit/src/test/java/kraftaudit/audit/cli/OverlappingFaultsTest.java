@@ -51,6 +51,11 @@ class OverlappingFaultsTest {
     }
 
     @Test
+    void theRestartForAFailedDirectoryWaitsUntilTheOtherNodeIsStarted() throws Exception {
+        assertHas(steps(audit(input("failed-start-and-failed-directory"))).toString(), "START [3], RESTART [2]");
+    }
+
+    @Test
     void aLossNamesWhatHappenedToTheDisk() throws Exception {
         assertEquals(List.of("LOST POWER_LOSS [3]", "DOWN DISK_ERROR [1]"),
             typedDiagnoses(audit(input("read-only-and-power-loss"))));
@@ -71,6 +76,28 @@ class OverlappingFaultsTest {
 
             assertFalse(routine.contains("at the end of the log"), routine);
         }
+    }
+
+    @Test
+    void everyCommandNamesWhatAnUncleanElectionDropped() {
+        for (String command : List.of("audit", "incidents", "partitions")) {
+            assertHas(Ran.run(command, input("kills-and-unclean-election")).flat(), "ev-0 offsets 1200 to 1399 were dropped");
+        }
+    }
+
+    @Test
+    void aSeriesOfKillsIsNotOneLongOutage() throws Exception {
+        assertHas(first(audit(input("kills-and-unclean-election")), "cause"), "n5/logs/server.log:2234",
+            "The last one ended at 2026-12-28 20:54:07Z");
+        assertHas(Ran.run("incidents", input("kills-and-unclean-election")).flat(), "(on and off)", "at least 1 min 50 s");
+    }
+
+    @Test
+    void aFreezeThatIsOverDoesNotExplainThePresent() throws Exception {
+        JsonNode audit = audit(input("thawed-and-wrong-voters"));
+
+        assertEquals(List.of("DOWN SETTING [4]", "OVER KILLED [5]", "OVER KILLED [2]"), typedDiagnoses(audit));
+        assertHas(first(audit, "cause"), "below min ISR after brokers 4 and 6 were shut down");
     }
 
     @Test

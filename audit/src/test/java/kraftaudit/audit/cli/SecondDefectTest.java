@@ -77,7 +77,7 @@ class SecondDefectTest {
     @Test
     void brokersThatLostTheEndOfTheirMetadataLogsStillCrashedTogether() {
         has(plan(crash("broker-metadata-tails")), "If brokers 1, 2 and 3 are down, do not start them yet",
-            "complete replicas as leaders for 12 partitions", "Start brokers 1, 2 and 3 and controller 7");
+            "complete replicas as leaders. This affects 12 partitions", "Start brokers 1, 2 and 3 and controller 7");
     }
 
     /** Node 2's ledger-0 has 0-55 and 64-79, and node 3's ledger-2 has 0-47 and 62-79. Only node 1 has all of ledger-2. */
@@ -111,7 +111,7 @@ class SecondDefectTest {
 
     @Test
     void anOpenTransactionIsNamedAndTheOnlyControllerIsStarted() {
-        has(plan(crash("commit-marker-lost")), "payments-1 end in an open transaction", "Start brokers 1, 2, 3 and 4 and "
+        has(plan(crash("commit-marker-lost")), "payments-1 end with an unfinished transaction", "Start brokers 1, 2, 3 and 4 and "
             + "controller 7");
     }
 

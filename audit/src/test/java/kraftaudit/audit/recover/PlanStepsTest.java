@@ -34,7 +34,7 @@ final class PlanStepsTest {
     private static final String LOG = "__cluster_metadata-0";
     private static final String PLACE = "Put the new";
     private static final String START = "Start ";
-    private static final String TAKE_BACK = "Give each folder";
+    private static final String TAKE_BACK = "Restore the original folder";
     private static final String REJOIN = "Only then start";
 
     @TempDir

@@ -273,6 +273,6 @@ final class RecoveredLogTest {
     void thePlanExplainsTheMarginForNodesThatNobodyCopied() throws Exception {
         String text = PlanText.markdown(plan(Samples.folder("reconfiguration"), "1=new:9093", 100)).replaceAll("\\s+", " ");
         assertTrue(text.contains("The new voters are at offset 218."), text);
-        assertTrue(text.contains("by up to 100 records, or 1000 elections."), text);
+        assertTrue(text.contains("The margin is 100 records and 1000 elections."), text);
     }
 }

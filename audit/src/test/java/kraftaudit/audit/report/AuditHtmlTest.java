@@ -101,7 +101,8 @@ class AuditHtmlTest {
         CaseFile caseFile = new CaseFile(Optional.of("Case 42 <b>"), Optional.of("A. Turing"), List.of("incident-42.tar.gz"));
         String html = render(report(Samples.folder("lost-voter-change")), caseFile);
         List<String> order = List.of("Case 42 &lt;b&gt;</dd>", "A. Turing</dd>", "incident-42.tar.gz</dd>", "was lost",
-            "<dt>Committed voters</dt>", "6 notes", "</header>", "If you still want that change", "id=\"timeline\"", ">held</th>",
+            "<dt>Committed voters</dt>", "6 notes", "</header>", "If you still want that voter change", "id=\"timeline\"",
+                ">held</th>",
             "id=\"finding-1\"", "id=\"terms\"");
         int at = 0;
         for (String part : order) {
