@@ -22,10 +22,10 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "stored as metadata record type " + profile.apiKey()
-            + " from metadata.version level " + profile.firstLevel() + " onwards. By default kraft-audit expects type "
-            + assumed.apiKey() + " and level " + assumed.firstLevel() + ", but it accepts others because KIP-1262 is not final. "
-            + "To require this cluster's numbers in future audits, add --profile " + Profiles.numbers(profile));
+        return Profiles.replacedBy(profile).map(assumed -> "found under other numbers than expected: record type "
+            + profile.apiKey() + " (expected " + assumed.apiKey() + ") and metadata.version level " + profile.firstLevel()
+            + " (expected " + assumed.firstLevel() + "). That is accepted, because KIP-1262 is not final. To require these "
+            + "numbers in future audits, add --profile " + Profiles.numbers(profile));
     }
 
     private static String others(Profile profile) {

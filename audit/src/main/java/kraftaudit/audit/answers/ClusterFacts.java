@@ -68,7 +68,7 @@ final class ClusterFacts {
         if (quorum.voters().isEmpty()) {
             open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
         } else if (quorum.hasNoLeader()) {
-            open.add("Too few controllers were running to form a quorum, so the audit cannot confirm that the quorum works.");
+            open.add("The quorum was not running when you copied the files. Repeat the audit once it is running again.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
             open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "

@@ -116,7 +116,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
             case NOT_NEEDED -> "metadata.version " + MetadataVersions.name(level(history).orElseThrow())
                 + " has no cluster id record, see KIP-1262";
             case RECORDED -> history.clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
-            case BROKEN -> "the cluster id is not recorded as KIP-1262 requires";
+            case BROKEN -> "the metadata log does not meet KIP-1262";
             case UNKNOWN -> reason;
         });
     }

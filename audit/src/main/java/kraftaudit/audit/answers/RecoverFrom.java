@@ -105,7 +105,7 @@ public record RecoverFrom(Optional<String> copy, String reason) implements Answe
         }
         if (!recovery.missing().isEmpty() && !recovery.majorityHere()) {
             List<Integer> missing = recovery.missing().stream().map(Voter::id).distinct().toList();
-            reasons.add("the missing metadata of " + names.apply(missing) + " may have had later records");
+            reasons.add("newer records may have existed on " + names.apply(missing));
         }
         return reasons;
     }

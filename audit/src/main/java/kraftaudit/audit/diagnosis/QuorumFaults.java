@@ -196,9 +196,9 @@ final class QuorumFaults {
                 NOT_KAFKA, review, scene.dump());
             case "V22" -> new Fault("Someone set the voters by editing the log directly, " + scene.place() + ".",
                 "That is how a quorum is recovered after it has lost its majority. Such a recovery keeps one node's log, and "
-                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "Find out who replaced the "
-                + "metadata log of " + scene.votersName() + ". If you did that yourself with `kraft-audit recover`, keep the "
-                + "manifest.json that it wrote as evidence."));
+                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "The metadata log of "
+                + scene.votersName() + " was edited, so find out who did that. If you did it with `kraft-audit recover`, keep "
+                + "that command's manifest.json as evidence."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -256,7 +256,7 @@ final class QuorumFaults {
     private static Action checkBuild(Scene scene) {
         return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka is running. No release up to 4.4 writes "
             + "the cluster id record (KIP-1262), so the audit has to assume the record's format. If your build uses another "
-            + "format, see `kraft-audit explain profile`. Otherwise report this as a bug in the build.");
+            + "format, see `kraft-audit explain profile`. If your build is meant to support KIP-1262 as proposed, report a bug.");
     }
 
     private static Fault ofClusterId(Scene scene) {

@@ -18,8 +18,8 @@ final class AbsenceSteps {
         if (absence.cause() != CauseKind.FROZEN || absence.isCausedByLeader()) {
             return List.of(check);
         }
-        return List.of(check, Action.of(Action.Type.CHECK, ids, "If Kafka stays frozen, kill it. Then audit new copies before "
-            + "you start it again."));
+        return List.of(check, Action.of(Action.Type.CHECK, ids, "If Kafka stays frozen, kill it. Before you start it again, "
+            + "collect the files once more and repeat the audit."));
     }
 
     static Action askWhetherRunning(List<Integer> ids) {

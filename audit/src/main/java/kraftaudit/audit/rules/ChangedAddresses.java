@@ -42,7 +42,8 @@ final class ChangedAddresses {
     /** The incidents that began with replicas falling behind while it lasted. A second fault that goes on stays apart. */
     private static List<Object> symptoms(Analysis analysis, WrongAddress wrong) {
         long until = wrong.corrected().map(LogTime::millis).orElse(Long.MAX_VALUE);
-        return analysis.unplanned().stream().filter(incident -> !incident.lasts() || SameEvent.isOnlyCause(incident, wrong.node()))
+        return analysis.unplanned().stream()
+            .filter(incident -> !incident.lasts() || SameEvent.isOnlyCause(incident, wrong.node()))
             .filter(incident -> incident.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK
                 || incident.type() == Incident.Type.REPLICAS_OUT_OF_SYNC)
             .filter(incident -> incident.from().timestamp() > wrong.process().first().millis() && incident.from()

@@ -148,7 +148,7 @@ final class RepeatedTrouble {
         for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
             String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
             items.add((ofOneNode ? "" : "to " + nodes.name(List.of(absence.node())) + " ")
-                + (absence.isMissedLate() ? "at or before " : "at ") + time);
+                + "at " + time + (absence.isMissedLate() ? " (or earlier)" : ""));
         }
         if (absences.size() > LISTED) {
             items.add(Names.count(absences.size() - (long) LISTED, "more time"));

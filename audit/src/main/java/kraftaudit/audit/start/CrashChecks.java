@@ -146,8 +146,8 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages survive only on damaged replicas, so the repair "
-            + "saves them to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("These messages survive only on damaged replicas, and have to be "
+            + "saved: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -169,7 +169,7 @@ final class CrashChecks {
             String stopped = sure ? " stopped" : " may have stopped";
             causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at "
                 + TimeWords.second(analysis.last().timestamp()) + " without shutting down, as in a power loss")
-                + " Kafka does not sync topic data to disk, so any replica may have lost its newest messages.");
+                + " Kafka does not flush every write to disk, so any replica may have lost its newest messages.");
         }
         List<Integer> older = down.stream().filter(id -> nodes.liveness(id) == Liveness.OLDER_DISK).toList();
         if (!older.isEmpty()) {

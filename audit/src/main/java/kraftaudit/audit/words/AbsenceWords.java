@@ -72,7 +72,7 @@ public final class AbsenceWords {
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
                 + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition lacked its newest messages")
                 + " (" + event.line() + ").");
-            case KILLED -> Optional.of(log + ofKill(absence) + " A power loss can look the same.");
+            case KILLED -> Optional.of(log + ofKill(absence) + " So either the process was killed, or the machine lost power.");
             case FROZEN -> Optional.of(absence.lasts()
                 ? "The process of " + node + " still exists, but it has not logged or fetched anything since it froze."
                 : "A broker that is cut off logs its failed heartbeats, but " + node + " logged none until it was back.")
@@ -117,7 +117,7 @@ public final class AbsenceWords {
     public static String advice(CauseKind cause) {
         return switch (cause) {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
-            case POWER_LOSS -> "Find out why the machine lost power or crashed.";
+            case POWER_LOSS -> "Find out why the machine went down.";
             case FROZEN -> "Check the host, the garbage collector and the disk for long pauses.";
             case CUT_OFF -> "Check the network to and from the other nodes.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
