@@ -226,7 +226,7 @@ class HalfCopiedTest {
         String report = run(1, "audit", folder);
         assertTrue(report.startsWith("AT RISK Not read: node2 (empty folder"), report);
         assertTrue(report.contains("The audit needs files from a majority of the voters"), report);
-        assertTrue(report.contains("node2: empty folder: nothing was copied to it"), report);
+        assertTrue(report.contains("node2 (empty folder: nothing was copied to it)"), report);
     }
 
     /** The log begins at offset 322, after the first outage. */

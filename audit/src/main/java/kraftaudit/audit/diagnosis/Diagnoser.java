@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import kraftaudit.replay.crash.Step;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,9 +23,11 @@ import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.Step;
 
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {
@@ -53,15 +54,22 @@ public final class Diagnoser {
         Stream.concat(groups.stream().flatMap(group -> group.cluster().stream()), report.clusters().stream())
             .forEach(cluster -> clusters.putIfAbsent(cluster.clusterId(), cluster));
         String first = clusters.keySet().stream().findFirst().orElse("");
+        boolean emergency = groups.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
-            .flatMap(group -> group.actions().stream()).toList()));
+            .flatMap(group -> actions(group, emergency)).toList()));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
             List.copyOf(files), effects);
+    }
+
+    /** While messages can still be saved, the follow-up of an incident that is over waits for the next audit. */
+    private static Stream<Action> actions(Group group, boolean emergency) {
+        boolean canWait = emergency && group.lead().urgency() == Urgency.OVER && group.incident().isPresent();
+        return group.actions().stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP);
     }
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {

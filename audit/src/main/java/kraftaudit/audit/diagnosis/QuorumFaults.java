@@ -249,8 +249,7 @@ final class QuorumFaults {
 
     private static String checkFails(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        return provisional ? "The cluster id check fails (provisional, as KIP-1262 is not final): " : "The cluster id check "
-            + "fails: ";
+        return "The cluster id check fails" + (provisional ? " (provisional, as KIP-1262 is not final): " : ": ");
     }
 
     private static Action checkBuild(Scene scene) {

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Assessment;
 
 /** Chooses the sentences below a headline. Each trouble in a diagnosis gets a sentence before any gets its details. */
@@ -42,7 +41,7 @@ final class Reasons {
             .forEach(chosen::add);
         List<String> why = new ArrayList<>(all.stream().filter(chosen::contains).toList());
         if (why.size() < all.size()) {
-            why.add("`kraft-audit audit --details` lists " + English.count(all.size() - why.size(), "more reason") + ".");
+            why.add("`kraft-audit audit --details` lists all the findings behind this.");
         }
         return why;
     }

@@ -44,7 +44,7 @@ public final class Sentences {
         RecoveryPlan.Addition addition = plan.addition();
         long ahead = addition.votersOffset() - addition.seenEnd();
         return ahead <= 0 || !plan.dynamic() ? Optional.empty() : Optional.of("""
-            The new voters are at offset %s. The log is padded up to there, so that it is ahead of any node that was not copied.
+            The new voters are at offset %s. The log is padded up to there, to get ahead of nodes that were not copied.
             The margin is %s records and %s elections.""".replace('\n', ' ')
             .formatted(addition.votersOffset(), ahead, addition.epoch() - addition.seenEpoch()));
     }

@@ -75,9 +75,8 @@ public final class LeaderAdvice {
         List<Integer> needed = orders.values().stream().flatMap(List::stream).distinct().sorted().toList();
         return orders.isEmpty() ? List.of() : List.of(
             Action.of(Action.Type.ADMINISTER, condition + "Have " + Names.nodes("broker", needed) + " running, and no "
-                + "other replica. "
-                + "This block makes the best of them the leader. The others truncate to match it within a second, so keep their "
-                + "copies.").with(ClusterCommands.elect(orders)),
+                + "other replica. This block makes the best of them the leader. The others truncate to match it within a second, "
+                + "so keep their copies.").with(ClusterCommands.elect(orders)),
             Action.of(Action.Type.ADMINISTER, "That took broker " + broker + " off the replicas, so its start truncates none "
                 + "of its folders. " + StrayFolders.of(analysis, broker).advice() + " Only after that start, assign it again.")
                 .with(ClusterCommands.assignAgain(orders.keySet())));

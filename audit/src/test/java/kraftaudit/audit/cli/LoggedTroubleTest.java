@@ -195,7 +195,7 @@ class LoggedTroubleTest {
         assertTrue(ran.flat().startsWith("UNCERTAIN An unconfirmed log line says") && !ran.out().contains("What to do"),
             ran.out());
         assertEquals(0, ran.code());
-        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do A client could have forged this line"));
+        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do This log line cannot be fully trusted"));
     }
 
     @ParameterizedTest
