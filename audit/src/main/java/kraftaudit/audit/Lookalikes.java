@@ -22,10 +22,10 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "found under other numbers than expected: record type "
-            + profile.apiKey() + " (expected " + assumed.apiKey() + ") and metadata.version level " + profile.firstLevel()
-            + " (expected " + assumed.firstLevel() + "). That is accepted, because KIP-1262 is not final. To require these "
-            + "numbers in future audits, add --profile " + Profiles.numbers(profile));
+        return Profiles.replacedBy(profile).map(assumed -> "found with record type " + profile.apiKey()
+            + " and metadata.version level " + profile.firstLevel() + ". The audit expected type " + assumed.apiKey()
+            + " and level " + assumed.firstLevel() + ", but accepts the difference because KIP-1262 is not final. To make future "
+            + "audits require this cluster's numbers, add --profile " + Profiles.numbers(profile));
     }
 
     private static String others(Profile profile) {

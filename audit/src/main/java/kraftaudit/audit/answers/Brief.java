@@ -79,7 +79,8 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
             .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
         if (!doubts.isEmpty() && StoppedAnswer.of(history()).isPresent()) {
-            doubts.add("If all nodes were stopped when you copied the files, add --stopped and the audit may be able to tell.");
+            doubts.add("If all nodes were stopped when you copied the files, repeat the audit with --stopped. That may settle "
+                + "it.");
         }
         Undecided.unused(history()).ifPresent(why -> doubts.add("--high-watermark " + why + "."));
         if (cut) {

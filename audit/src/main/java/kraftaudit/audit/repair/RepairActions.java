@@ -60,11 +60,11 @@ public final class RepairActions {
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
         String text = "Save the messages that Kafka would discard on startup. Their offsets are marked SAVED in offsets.csv, "
-            + "next to the script. You can read the backup with kafka-dump-log.sh --print-data-log, and later produce any "
-            + "missing messages again.";
+            + "next to the script. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, you can resend "
+            + "any that are missing from Kafka.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " If a replica has a gap in its offsets, the script then truncates it where the gap begins. The broker "
-                + "later fetches the rest from the leader.";
+            text += " After saving, the script truncates any replica that has a gap in its offsets. The broker later fetches "
+                + "the missing part from the leader.";
         }
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
@@ -185,9 +185,9 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, give the audit that broker's "
-                + "server.properties and its new, empty log directory. The audit will then treat messages that were only on the "
-                + "old disk as lost."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, repeat the audit with that broker's "
+                + "server.properties and its new, empty log directory included. The audit will then treat messages that were "
+                + "only on the old disk as lost."));
         }
     }
 }

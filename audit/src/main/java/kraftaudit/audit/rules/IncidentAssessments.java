@@ -224,8 +224,8 @@ final class IncidentAssessments {
         List<Integer> withoutDirectory = incident.episodes().stream()
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
             .map(episode -> episode.trigger().node()).toList();
-        add(actions, Type.CHECK, withoutDirectory, "Bring the failed log directory back with its data, at a path that is listed "
-            + "in log.dirs.");
+        add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory usable again, and keep its data. Its path "
+            + "must be listed in log.dirs.");
         add(actions, Type.RESTART, withoutDirectory.stream()
             .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList(),
             "Restart Kafka, so that it uses that log directory again.");

@@ -276,7 +276,7 @@ final class LoggedTrouble {
             // Its headline claims no loss.
             return assessment;
         }
-        return assessment.saying("An unconfirmed log line says that " + story(trouble).headline() + ".");
+        return assessment.saying("Unconfirmed: " + story(trouble).headline() + ".");
     }
 
     private Tale story(LogTrouble trouble) {

@@ -70,8 +70,8 @@ final class LostBranches {
     /** The commands come in the order main branch, other branch. */
     private static Action choose(Analysis analysis, Branch other, String words) {
         String voters = QuorumSigns.atEnd(analysis).voters().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Both only print a plan, which shows what you would "
-            + "lose and how to save the affected messages.");
+        Action recover = Action.of(Action.Type.RECOVER_QUORUM, words + " Neither command changes anything. Each prints a plan "
+            + "that shows what you would lose and how to save the affected messages.");
         for (Branch side : List.of(analysis.cluster().main().orElseThrow(), other)) {
             String copy = Stream.concat(side.holders().stream(), side.copies().stream()).findFirst().orElse("COPY");
             recover = recover.tool("recover", "--from=" + Quote.shell(copy) + " --voters "

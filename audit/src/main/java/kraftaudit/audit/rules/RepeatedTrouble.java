@@ -136,7 +136,7 @@ final class RepeatedTrouble {
         String shortest = TimeWords.lasted(known[0]);
         String longest = TimeWords.lasted(known[known.length - 1]);
         if (!shortest.equals(longest)) {
-            return ", for " + shortest + " to " + longest;
+            return ", each time for between " + shortest + " and " + longest;
         }
         return ", for " + longest + (known.length > 1 ? " each" : "");
     }

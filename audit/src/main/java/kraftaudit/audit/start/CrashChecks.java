@@ -126,8 +126,8 @@ final class CrashChecks {
         } else if (!unsure.isEmpty()) {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet";
-            condition = down.size() == 1 ? "This plan assumes that it is down. If it is running, you do not need the plan."
-                : "This plan assumes that they are all down. If they are all running, you do not need it. If only some are "
+            condition = down.size() == 1 ? "This plan assumes that it is down. If it is running, skip the whole plan."
+                : "This plan assumes that they are all down. If they are all running, skip the whole plan. If only some are "
                     + "down, repeat the audit and list those nodes with --stopped=IDS.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
@@ -141,8 +141,8 @@ final class CrashChecks {
             .map(Replica::place).distinct().toList();
         Assessment diagnosis = doNotStart(losses, "a start can destroy acknowledged messages in "
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
-            .because("Kafka may elect a leader that lacks some messages, and the other replicas would then discard those "
-                + "messages too. For example, " + example() + ".");
+            .because("Kafka may elect a leader that is missing messages. The other replicas would then truncate their logs to "
+                + "match it. For example, " + example() + ".");
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();

@@ -107,7 +107,7 @@ final class Discards {
     private static Optional<String> headline(Reason reason, List<Replica> folders) {
         return switch (reason) {
             case OTHER_BRANCH -> Optional.of("it would discard " + count(folders) + " of " + BrokerRows.names(folders));
-            case UNUSED_FOLDER -> Optional.of("it may delete the only copy of some messages of " + BrokerRows.names(folders));
+            case UNUSED_FOLDER -> Optional.of("it may delete the only copy of some messages in " + BrokerRows.names(folders));
             case HOLE, GAP, BEHIND_GAP, END_UNKNOWN -> Optional.empty();
         };
     }

@@ -144,7 +144,8 @@ final class IdentityChecks {
         if (node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent()) {
             found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label()
                 + " is empty, and the container image will format it at the next start",
-                Action.of(Type.CHECK, "If a volume should be mounted there, mount it before the container starts.")));
+                Action.of(Type.CHECK, "If the log directory belongs on a volume, mount that volume before the container "
+                    + "starts.")));
         } else {
             refuses(what, format(""));
         }
@@ -227,8 +228,8 @@ final class IdentityChecks {
         if (settings.nodeId().isPresent() && settings.nodeId().getAsInt() != node.id()) {
             refuses("its settings have the node id " + settings.nodeId().getAsInt() + ", but meta.properties has " + node.id(),
                 Action.of(Type.CHANGE_SETTING, "Set node.id=" + node.id()
-                    + " in its settings, or use empty disks if the new id is intended. Do not change meta.properties, because "
-                    + "the broker would then abandon its partition folders."));
+                    + " in its settings. If you meant to change the id, give the node empty disks instead. Do not change "
+                    + "meta.properties, because the broker would then abandon its partition folders."));
         }
         List<String> configured = node.node().configured();
         node.node().path(disks.get(0)).filter(path -> disks.get(0).hasMetadataLog() && configured.indexOf(path) > 0)

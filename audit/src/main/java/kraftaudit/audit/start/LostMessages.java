@@ -145,7 +145,7 @@ final class LostMessages {
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList())
             .because(ranges.size() <= NAMED ? List.of() : List.of(String.join("; ", ranges) + "."))
             .because("A high watermark on disk shows that these offsets were committed, and later ones may have been. New "
-                + "messages will reuse the lost offsets, so consumers that are already past them may miss those new "
+                + "messages will reuse the lost offsets. A consumer that is already past those offsets may skip the new "
                 + "messages.").because(OffsetWords.meaning(names));
         if (losses.stream().anyMatch(Loss::held)) {
             assessment = assessment.needs(KEEP_EARLIER);

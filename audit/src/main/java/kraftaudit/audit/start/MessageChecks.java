@@ -99,9 +99,9 @@ final class MessageChecks {
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
             "it would lead " + BrokerRows.names(alone) + " with an empty log, and no other copy of the messages was found",
-            Action.of(Type.CHECK, "Look for the missing partition folders on the node, on its other disks and on the other "
-                + "replicas, and repeat the audit with what you find. Continue only if the folders are gone for good. Once the "
-                + "broker starts, new messages will reuse the lost offsets."));
+            Action.of(Type.CHECK, "Look for the missing partition folders on all of its disks and on the other replicas. Repeat "
+                + "the audit with any that you find. Continue only if the folders are gone for good. Once the broker starts, "
+                + "new messages will reuse the lost offsets."));
     }
 
     private boolean hasLostDirectory(Replica replica) {
@@ -153,7 +153,8 @@ final class MessageChecks {
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
             : "Restore the original folder " + (spare.size() == 1 ? "name" : "names") + " of " + BrokerRows.names(spare)
-                + ". The script also moves the old index files aside, so that retention does not delete the messages too early";
+                + ". The old index files could make retention delete the messages too early, so the script moves those files "
+                + "aside";
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
         found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
             DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)

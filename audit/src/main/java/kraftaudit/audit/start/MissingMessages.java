@@ -169,8 +169,8 @@ final class MissingMessages {
             .because(OffsetWords.meaning(names));
         if (losses == committed || losses == ifCrashed) {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Later ones may "
-                + "have been committed too. New messages will reuse the lost offsets, so consumers that are already past them "
-                + "may miss those new messages.")
+                + "have been committed too. New messages will reuse the lost offsets. A consumer that is already past those "
+                + "offsets may skip the new messages.")
                 .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
                     + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
                     "partition"))

@@ -80,8 +80,7 @@ public final class AbsenceWords {
                     + ")."));
             case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but requests between it and the "
                 + "other nodes failed (" + line + ")") + " The other nodes could still reach each other.");
-            case SLOW_NETWORK -> calls.map(line -> "Several nodes had connections to the controllers, but their requests timed "
-                + "out ("
+            case SLOW_NETWORK -> calls.map(line -> "Several nodes could connect to the controllers, but got no answer in time ("
                 + line + ").");
             default -> Optional.empty();
         };
@@ -105,7 +104,7 @@ public final class AbsenceWords {
         String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
             case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " now has a new, empty disk"));
-            case DISK_RESTORED -> Optional.of("The files of " + name + " are out of date, because the node ran after they were "
+            case DISK_RESTORED -> Optional.of("The files of " + name + " are not its latest: it has run since they were "
                 + "written. Either its disk was restored from a snapshot, or the files were copied too early.");
             case POWER_LOSS -> Optional.of("The partitions of " + name + " lack their last writes, so the machine probably lost "
                 + "power.");

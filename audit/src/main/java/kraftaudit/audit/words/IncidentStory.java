@@ -13,7 +13,8 @@ import kraftaudit.replay.state.Origin;
 
 /** An incident as a headline, followed by the sentences that say when and why. */
 final class IncidentStory {
-    static final String UNPROVEN = "This is based on the last metadata records, which may not have been committed.";
+    static final String UNPROVEN = "The evidence for this outage comes from the newest metadata records, which may not have "
+        + "been committed.";
     /** Nodes that fail together are missed within this time. */
     private static final long TOGETHER_MS = 3_000;
     private static final String STILL_DOWN = " still down at the end of the log";
@@ -90,7 +91,7 @@ final class IncidentStory {
         } else if (down.isEmpty() && clauses.size() == 1 && causes.wentOn().isEmpty()) {
             say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
         } else if (down.isEmpty() && hasTwoKnownCauses()) {
-            say(IncidentCauses.joined(clauses) + " (the trouble began " + beginning() + ")");
+            say("trouble began " + beginning() + ": " + IncidentCauses.joined(clauses));
             say(IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();

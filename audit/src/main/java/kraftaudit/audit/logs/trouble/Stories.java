@@ -124,7 +124,7 @@ public final class Stories {
             return Tale.of(who + ": " + event(event));
         }
         if (event.reason().isPresent()) {
-            return Tale.of(who + ": " + cause(event), "its text log also says: " + LogWords.message(event));
+            return Tale.of(who + ": " + cause(event), "the node also logged this: " + LogWords.message(event));
         }
         return Tale.of(who + ": " + LogWords.message(event))
             .then(LogWords.reason(event).map(exception -> "the exception was " + exception));
