@@ -185,9 +185,8 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, repeat the audit with that broker's "
-                + "server.properties and its new, empty log directory included. The audit will then treat messages that were "
-                + "only on the old disk as lost."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, copy its server.properties and its new, "
+                + "empty log directory instead. The audit will then count what was only on the old disk as lost."));
         }
     }
 }

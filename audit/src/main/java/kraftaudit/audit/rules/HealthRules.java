@@ -95,7 +95,8 @@ final class HealthRules {
             return UncleanElections.of(input.analysis(), incident);
         }
         Assessment own = IncidentAssessments.of(input, incident);
-        Assessment.Role underPattern = own.partitions().isEmpty() ? Assessment.Role.DETAIL : Assessment.Role.CONSEQUENCE;
+        boolean outage = incident.episodes().stream().anyMatch(Episode::isOutage);
+        Assessment.Role underPattern = outage ? Assessment.Role.CONSEQUENCE : Assessment.Role.DETAIL;
         return RepeatedTrouble.of(input.analysis(), incident).map(all -> List.of(all, own.as(underPattern))).orElse(List.of(own));
     }
 

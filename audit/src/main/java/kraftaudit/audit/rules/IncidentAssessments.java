@@ -173,8 +173,8 @@ final class IncidentAssessments {
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
         if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("The trouble began a few seconds before the time shown, because Kafka only fences a silent broker after a "
-                + "timeout (9 s by default).");
+            why.add("Kafka waits for a timeout (9 s by default) before it fences a silent broker, so the trouble began earlier "
+                + "than the log shows.");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add(IncidentWords.backOnline(incident, this::name));

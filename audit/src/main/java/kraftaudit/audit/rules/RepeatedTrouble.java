@@ -72,8 +72,7 @@ final class RepeatedTrouble {
             case RESTORED -> Urgency.OVER;
         };
         CauseKind cause = absences.get(0).cause();
-        Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(), absences)
-            .because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
+        Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(), absences);
         if (reach != Reachability.RESTORED && absences.size() == 1) {
             assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
         }
@@ -105,9 +104,11 @@ final class RepeatedTrouble {
             .because(once ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 ? List.of()
                 : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
-        return pattern.nodes().isEmpty()
-            ? assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the leader, and "
-                + "elected another one.") : assessment;
+                if (pattern.nodes().isEmpty()) {
+            assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
+                + "leader, and elected another one.");
+        }
+        return assessment.because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
     }
 
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {

@@ -146,8 +146,8 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("These messages survive only on damaged replicas, and have to be "
-            + "saved: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages are only on replicas that cannot become the "
+            + "leader, so a repair will save them to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 

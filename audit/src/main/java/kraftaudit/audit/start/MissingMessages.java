@@ -171,10 +171,11 @@ final class MissingMessages {
             assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Later ones may "
                 + "have been committed too. New messages will reuse the lost offsets. A consumer that is already past those "
                 + "offsets may skip the new messages.")
-                .needs(Action.of(Action.Type.CHECK, "Before the brokers start, check whether a backup or another disk has the "
-                    + "missing messages of " + (names.size() <= NAMED ? English.and(names) : Names.count(names.size(),
+                .needs(Action.of(Action.Type.CHECK, "Some messages of " + (names.size() <= NAMED ? English.and(names)
+                    : Names.count(names.size(),
                     "partition"))
-                    + ". If so, repeat the audit with those files included."));
+                    + " are on none of the examined disks. Look for them in your backups before the brokers start. If you find "
+                    + "them, repeat the audit and add that backup."));
         }
         if (losses == committed) {
             assessment = withCause(assessment);

@@ -170,7 +170,7 @@ class PartitionsTest {
         Path solo = capture.resolve("node12/data/solo-0");
         Files.writeString(solo.resolve(NodeFiles.segmentName(0)), "");
         says("solo-0 offsets 0 to 19", "partitions --stopped", capture);
-        says("Before the brokers start, check whether a backup", "partitions --stopped", capture);
+        says("Look for them in your backups before the brokers start", "partitions --stopped", capture);
         Files.move(solo, solo.resolveSibling("solo-0.bak"));
         says("Rename it to solo-0", "partitions --stopped", capture);
     }
