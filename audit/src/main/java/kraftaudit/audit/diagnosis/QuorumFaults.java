@@ -109,10 +109,9 @@ final class QuorumFaults {
                 NOT_KAFKA, scene.compare(Type.FOLLOW_UP), scene.dump());
             case "E07" -> new Fault("The votes with which " + scene.leaderName() + " became leader do not add up.", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
-            case "E08" -> new Fault("When " + scene.leaderName() + " became leader, its list of voters differed from the one "
-                + "in the log.", "Either controller.quorum.voters was changed, or the controller had missed a change of the "
-                + "voters. "
-                + "Controllers with different lists can elect two leaders.",
+            case "E08" -> new Fault("The election of " + scene.leaderName() + " used a list of voters that does not match the "
+                + "metadata log.", "Either controller.quorum.voters was changed, or the controller had missed a change of the "
+                + "voters. Controllers with different lists can elect two leaders.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "If controller.quorum.voters is set, check that it is the same on all "
                     + "of them."), scene.compare(Type.FOLLOW_UP));
             case "E12" -> new Fault("The quorum can split: " + scene.leaderName() + " became leader without a majority of the "
@@ -196,9 +195,9 @@ final class QuorumFaults {
                 NOT_KAFKA, review, scene.dump());
             case "V22" -> new Fault("Someone set the voters by editing the log directly, " + scene.place() + ".",
                 "That is how a quorum is recovered after it has lost its majority. Such a recovery keeps one node's log, and "
-                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "The metadata log of "
-                + scene.votersName() + " was edited, so find out who did that. If you did it with `kraft-audit recover`, keep "
-                + "that command's manifest.json as evidence."));
+                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "Find out who edited the "
+                    + "metadata log on " + scene.votersName() + ". If you did it with `kraft-audit recover`, keep that "
+                    + "command's manifest.json as evidence."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -249,13 +248,13 @@ final class QuorumFaults {
 
     private static String checkFails(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        return "The cluster id check fails" + (provisional ? " (provisional, as KIP-1262 is not final): " : ": ");
+        return provisional ? "The provisional check for KIP-1262 fails: " : "The cluster id check fails: ";
     }
 
     private static Action checkBuild(Scene scene) {
         return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka is running. No release up to 4.4 writes "
-            + "the cluster id record (KIP-1262), so the audit has to assume the record's format. If your build uses another "
-            + "format, see `kraft-audit explain profile`. If your build is meant to support KIP-1262 as proposed, report a bug.");
+            + "the cluster id record. A newer build may write it in a format that the audit does not recognize (see "
+            + "`kraft-audit explain profile`). If your build is meant to support KIP-1262 as proposed, report a bug.");
     }
 
     private static Fault ofClusterId(Scene scene) {

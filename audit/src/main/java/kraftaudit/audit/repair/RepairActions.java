@@ -186,7 +186,7 @@ public final class RepairActions {
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, copy its server.properties and its new, "
-                + "empty log directory instead. The audit will then count what was only on the old disk as lost."));
+                + "empty log directory instead. The audit then treats messages as lost if only the old disk had them."));
         }
     }
 }

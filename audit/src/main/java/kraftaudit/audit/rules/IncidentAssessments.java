@@ -38,6 +38,8 @@ import kraftaudit.replay.state.Origin;
 
 /** How urgent an incident is, and what it needs. All findings about one incident share it as their root cause. */
 final class IncidentAssessments {
+    private static final Set<CauseKind> CAN_RECUR = Set.of(CauseKind.KILLED, CauseKind.POWER_LOSS, CauseKind.DISK_FULL);
+
     private final TextLogs logs;
     /** The nodes whose text logs state why they are down. */
     private final Supplier<Set<Integer>> explained;
@@ -260,8 +262,7 @@ final class IncidentAssessments {
     /** A node is back, but nothing shows that what struck it has been fixed. */
     private List<Action> precautions() {
         return incident.absences().stream().filter(absence -> !absence.lasts())
-            .filter(absence -> absence.isUnheard() || absence.cause() == CauseKind.KILLED
-                || absence.cause() == CauseKind.POWER_LOSS)
+            .filter(absence -> absence.isUnheard() || CAN_RECUR.contains(absence.cause()))
             .map(AbsenceSteps::afterwards).toList();
     }
 

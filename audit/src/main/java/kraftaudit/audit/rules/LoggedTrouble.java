@@ -276,7 +276,7 @@ final class LoggedTrouble {
             // Its headline claims no loss.
             return assessment;
         }
-        return assessment.saying("Unconfirmed: " + story(trouble).headline() + ".");
+        return assessment.saying(story(trouble).summary() + " No other file confirms this.");
     }
 
     private Tale story(LogTrouble trouble) {

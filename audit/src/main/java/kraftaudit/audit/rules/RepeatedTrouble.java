@@ -104,7 +104,7 @@ final class RepeatedTrouble {
             .because(once ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 ? List.of()
                 : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
-                if (pattern.nodes().isEmpty()) {
+        if (pattern.nodes().isEmpty()) {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");
         }

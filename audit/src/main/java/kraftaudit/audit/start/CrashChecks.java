@@ -146,8 +146,9 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Some messages are only on replicas that cannot become the "
-            + "leader, so a repair will save them to files: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("Even the most complete replica lacks "
+            + OffsetWords.some(OffsetWords.byPartition(saved)) + ". Another replica still has those messages, and they can be "
+            + "saved to files.")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -242,8 +243,8 @@ final class CrashChecks {
             "The files do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
             .because("The replicas of a partition end at different offsets. That is normal for files that were copied from "
                 + "running nodes, and nothing in these files shows a crash.")
-            .needs(Action.of(Type.CHECK, "If all nodes are down now, run this command before you start any, and follow the "
-                + "steps that it prints.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "Check whether the nodes are running, because the files do not show that. If they have "
+                + "all crashed, run this command before you start any of them.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

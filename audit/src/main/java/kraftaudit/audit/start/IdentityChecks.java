@@ -144,8 +144,8 @@ final class IdentityChecks {
         if (node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent()) {
             found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label()
                 + " is empty, and the container image will format it at the next start",
-                Action.of(Type.CHECK, "If the log directory belongs on a volume, mount that volume before the container "
-                    + "starts.")));
+                Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check that before you "
+                    + "start the container.")));
         } else {
             refuses(what, format(""));
         }

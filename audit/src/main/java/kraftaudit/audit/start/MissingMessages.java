@@ -201,7 +201,7 @@ final class MissingMessages {
         }
         List<String> names = List.copyOf(openTransactions.keySet());
         String what = (names.size() == 1 ? "partition " : "partitions ") + Names.some(names.stream())
-            + Names.verb(names.size(), "ends", "end") + " with an unfinished "
+            + Names.verb(names.size(), "ends", "each end") + " with an unfinished "
             + "transaction, which may have lost its commit marker in the crash";
         String offsets = names.stream().map(name -> name + " from offset " + openTransactions.get(name))
             .collect(Collectors.joining("; "));

@@ -117,9 +117,10 @@ public final class AbsenceWords {
         return switch (cause) {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
             case POWER_LOSS -> "Find out why the machine went down.";
-            case FROZEN -> "Check the host, the garbage collector and the disk for long pauses.";
-            case CUT_OFF -> "Check the network to and from the other nodes.";
+            case FROZEN -> "Find out why Kafka froze: check the host, the garbage collector and the disk for long pauses.";
+            case CUT_OFF -> "Find out what cut Kafka off: check the network to and from the other nodes.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
+            case DISK_FULL -> "Find out what filled the disk, and check how much space is free now.";
             case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
             default -> "Look at the host, the garbage collector, the disk and the network.";
         };
@@ -154,7 +155,7 @@ public final class AbsenceWords {
             return Optional.of("halted");
         }
         if (absence.isFailedRestart()) {
-            return Optional.of("was shut down and then failed to start");
+            return Optional.of("went down for a restart that failed");
         }
         if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();

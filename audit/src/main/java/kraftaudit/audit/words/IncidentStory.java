@@ -159,7 +159,9 @@ final class IncidentStory {
                 say("that began " + at);
             }
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
-            say(causes.all() + ", starting " + at);
+            boolean inTurn = incident.type() != Incident.Type.ELECTION_STORM && clauses.size() == 1
+                && explained.stream().map(Absence::node).distinct().count() > 1;
+            say(causes.all() + (inTurn ? ", the first of them " : ", starting ") + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {

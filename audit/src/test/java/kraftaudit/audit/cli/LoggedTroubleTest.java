@@ -192,7 +192,7 @@ class LoggedTroubleTest {
         "ERROR Uncaught exception in thread 'a' (kafka.A)\\njava.lang.OutOfMemoryError: Java heap space"})
     void aForgedLineLeadsToNoAction(String lines) throws IOException {
         Ran ran = forge(lines);
-        assertTrue(ran.flat().startsWith("UNCERTAIN Unconfirmed:") && !ran.out().contains("What to do"),
+        assertTrue(ran.flat().matches("UNCERTAIN .*No other file confirms this.*") && !ran.out().contains("What to do"),
             ran.out());
         assertEquals(0, ran.code());
         assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do Compare this line with the other nodes' logs"));
@@ -203,7 +203,7 @@ class LoggedTroubleTest {
     void aForgedWrapperLeadsToNoAction(String prefix) throws IOException {
         Ran ran = forge(prefix, "ERROR [ReplicaManager broker=1] Error while flushing in dir /data (kafka.A)\\n"
             + "java.io.IOException: No space left on device");
-        assertTrue(ran.flat().startsWith("UNCERTAIN Unconfirmed:") && !ran.out().contains("What to do"),
+        assertTrue(ran.flat().matches("UNCERTAIN .*No other file confirms this.*") && !ran.out().contains("What to do"),
             ran.out());
     }
 

@@ -41,6 +41,15 @@ class OverlappingFaultsTest {
         }
     }
 
+    /** The last record that the node fetched is from 20:25:32Z, a moment before it went away. */
+    @Test
+    void aKillHasOneTimeInAllDiagnoses() {
+        String capture = input("killed-and-full-disk");
+
+        assertHas(Ran.run("audit", capture).flat(), "Node 2 was killed at 2026-12-28 20:25:33Z", "20:25:33Z, node 2 was killed");
+        assertHas(Ran.run("incidents", capture).flat(), "Began 2026-12-28 20:25:33Z");
+    }
+
     @Test
     void theNodeThatRanThroughoutHasNotCrashed() throws Exception {
         JsonNode audit = audit(input("failed-start-and-full-disk"));

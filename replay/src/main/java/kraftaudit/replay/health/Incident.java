@@ -96,11 +96,14 @@ public record Incident(Type type, List<Episode> episodes, Origin until, boolean 
 
     /**
      * When it began, in milliseconds since 1970. That can be before its first record, because the controller takes some
-     * seconds to miss a node.
+     * seconds to miss a node. It can also be later, because a voter outlives the last record that it fetched.
      */
     public long began() {
-        return absences.stream().filter(absence -> absence.cause().isShown() || absence.isStall()).mapToLong(Absence::from)
-            .reduce(from().timestamp(), Math::min);
+        List<Absence> dated = absences.stream().filter(absence -> absence.cause().isShown() || absence.isStall()).toList();
+        long recorded = episodes.stream().filter(episode -> episode.type() != Episode.Type.VOTER_DOWN
+                || dated.stream().noneMatch(absence -> absence.node() == episode.node()))
+            .mapToLong(episode -> episode.from().timestamp()).findFirst().orElse(Long.MAX_VALUE);
+        return dated.stream().mapToLong(Absence::from).reduce(recorded, Math::min);
     }
 
     /** Whether the files show a failure, but only the time at which it was noticed. */
