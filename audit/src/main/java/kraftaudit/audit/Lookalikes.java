@@ -22,8 +22,8 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "numbered differently than expected, which is allowed while KIP-1262 "
-            + "is a draft. This build of Kafka uses record type " + profile.apiKey() + " and metadata.version level "
+        return Profiles.replacedBy(profile).map(assumed -> "found in a different format than expected, which is allowed while "
+            + "KIP-1262 is a draft. This build of Kafka uses record type " + profile.apiKey() + " and metadata.version level "
             + profile.firstLevel() + ", instead of " + assumed.apiKey() + " and " + assumed.firstLevel() + ". To make future "
             + "audits require these numbers, add --profile " + Profiles.numbers(profile));
     }

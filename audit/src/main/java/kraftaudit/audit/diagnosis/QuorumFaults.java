@@ -109,9 +109,9 @@ final class QuorumFaults {
                 NOT_KAFKA, scene.compare(Type.FOLLOW_UP), scene.dump());
             case "E07" -> new Fault("The votes with which " + scene.leaderName() + " became leader do not add up.", NOT_KAFKA,
                 scene.compare(Type.FOLLOW_UP), scene.dump());
-            case "E08" -> new Fault("The election of " + scene.leaderName() + " used a list of voters that does not match the "
-                + "metadata log.", "Either controller.quorum.voters was changed, or the controller had missed a change of the "
-                + "voters. Controllers with different lists can elect two leaders.",
+            case "E08" -> new Fault("The election record that " + scene.leaderName() + " wrote lists the wrong voters.",
+                "Either controller.quorum.voters was changed, or the controller had missed a change of the voters. Controllers "
+                    + "with different lists can elect two leaders.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "If controller.quorum.voters is set, check that it is the same on all "
                     + "of them."), scene.compare(Type.FOLLOW_UP));
             case "E12" -> new Fault("The quorum can split: " + scene.leaderName() + " became leader without a majority of the "

@@ -75,7 +75,7 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Make Kafka elect only complete replicas as leaders. This affects "
+            : "Make Kafka elect the most complete replicas as leaders. This affects "
                 + Names.count(repair.batch().elections().size(), "partition") + ". The script writes the change to the metadata "
                 + "log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1
                 ? "the affected topic." : "the affected topics.");
@@ -185,8 +185,8 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, copy its server.properties and its new, "
-                + "empty log directory instead. The audit then treats messages as lost if only the old disk had them."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then add the empty log "
+                + "directory and the broker's server.properties to the new audit, which will plan without the old disk."));
         }
     }
 }

@@ -30,4 +30,16 @@ final class AbsenceSteps {
     static Action afterwards(Absence absence) {
         return Action.of(Action.Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
     }
+
+    /** For a node that is back. The step names the event, because the headline may be about another one. */
+    static Action precaution(CauseKind cause, List<Integer> ids) {
+        return Action.of(Action.Type.FOLLOW_UP, ids, switch (cause) {
+            case KILLED -> "Kafka was killed earlier. Look for the kernel's OOM killer, a liveness probe or a reboot.";
+            case POWER_LOSS -> "The machine probably lost power earlier. Find out why.";
+            case FROZEN -> "Kafka froze earlier. Check the host, the garbage collector and the disk for long pauses.";
+            case CUT_OFF -> "Kafka was cut off from the other nodes earlier. Check the network in both directions.";
+            case DISK_FULL -> "The disk filled up earlier. Check how much space is free now.";
+            default -> AbsenceWords.advice(cause);
+        });
+    }
 }

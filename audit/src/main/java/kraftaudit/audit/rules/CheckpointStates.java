@@ -118,7 +118,7 @@ final class CheckpointStates {
         String source = right.map(facts -> facts.id() + ".checkpoint from " + Copies.owners(analysis, List.of(facts.copy())))
             .orElse("the newest checkpoint of a node with correct metadata");
         return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The metadata checkpoint of " + node + " is wrong.")
-            .because("The checkpoint " + CheckpointWords.of(wrong) + ".")
+            .because(CheckpointWords.sentences(wrong))
             .because("A restart does not help, because Kafka loads the same checkpoint again.")
             .needs(Stream.of("Stop Kafka on " + node + ", and back up its __cluster_metadata-0 folder.",
                 "Move the *.checkpoint files of " + node + " out of its log directory, except the one whose name begins with "

@@ -70,13 +70,27 @@ public final class CheckpointWords {
         return against(result.base().orElseThrow().copy(), "lacks ", result.withBase());
     }
 
+    /** A sentence for each kind of difference. */
+    static String sentences(CheckpointCheck.Result result) {
+        String other = result.earlier().isPresent() ? "the earlier checkpoint" : "the metadata log";
+        CheckpointComparison comparison = result.withLog();
+        return "The checkpoint " + String.join(". It also ", parts(other, "is missing ", comparison)) + total(comparison) + ".";
+    }
+
     private static String against(String other, String lacks, CheckpointComparison comparison) {
+        return String.join(", and ", parts(other, lacks, comparison)) + total(comparison);
+    }
+
+    private static String total(CheckpointComparison comparison) {
+        return comparison.count() > comparison.differences().size() ? " (" + comparison.count() + " differences in all)" : "";
+    }
+
+    private static List<String> parts(String other, String lacks, CheckpointComparison comparison) {
         List<String> parts = new ArrayList<>();
         part(lacks, comparison, Action.DELETED, "", parts);
         part("has entries that " + other + " does not have (", comparison, Action.CREATED, ")", parts);
         part("has other values than " + other + " for ", comparison, Action.CHANGED, "", parts);
-        return String.join(", and ", parts)
-            + (comparison.count() > comparison.differences().size() ? " (" + comparison.count() + " differences in all)" : "");
+        return parts;
     }
 
     private static void part(String verb, CheckpointComparison comparison, Action action, String end, List<String> parts) {

@@ -263,7 +263,9 @@ final class IncidentAssessments {
     private List<Action> precautions() {
         return incident.absences().stream().filter(absence -> !absence.lasts())
             .filter(absence -> absence.isUnheard() || CAN_RECUR.contains(absence.cause()))
-            .map(AbsenceSteps::afterwards).toList();
+            .filter(absence -> Histories.of(analysis).node(absence.node()).unstated()
+                .filter(present -> present.cause() == absence.cause()).isEmpty())
+            .map(absence -> AbsenceSteps.precaution(absence.cause(), List.of(absence.culprit()))).toList();
     }
 
     /** @param away the absences that last */

@@ -101,7 +101,7 @@ final class LoggedTrouble {
         if (part.confirmed()) {
             broken(verdict, Severity.VIOLATION, part.trouble(), List.of(assessment.needs(truncations.actions(part))));
         } else {
-            broken(verdict, Severity.NOTE, part.trouble(), List.of(unconfirmed(part.trouble(), assessment).because(UNCONFIRMED)));
+            broken(verdict, Severity.NOTE, part.trouble(), List.of(unconfirmed(part.trouble(), assessment, UNCONFIRMED)));
         }
     }
 
@@ -117,7 +117,7 @@ final class LoggedTrouble {
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)
             && !Histories.of(input.analysis()).failedWhileAway(trouble.endings())) {
             broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(trouble, stated(trouble, Urgency.UNCERTAIN,
-                sort(trouble, Urgency.UNCERTAIN))).because(LogWords.MAY_BE_FORGED)).stream().toList());
+                sort(trouble, Urgency.UNCERTAIN)), LogWords.MAY_BE_FORGED)).stream().toList());
             return;
         }
         broken(verdict, outdated ? Severity.NOTE : trouble.kind().severity(), trouble,
@@ -271,12 +271,12 @@ final class LoggedTrouble {
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
     }
 
-    private Assessment unconfirmed(LogTrouble trouble, Assessment assessment) {
+    private Assessment unconfirmed(LogTrouble trouble, Assessment assessment, String reason) {
         if (trouble.kind() == Kind.TAILS_CUT) {
             // Its headline claims no loss.
             return assessment;
         }
-        return assessment.saying(story(trouble).summary() + " No other file confirms this.");
+        return assessment.saying(story(trouble).summary() + " No other file confirms this.").because(reason);
     }
 
     private Tale story(LogTrouble trouble) {

@@ -102,8 +102,7 @@ final class RepeatedTrouble {
         Assessment assessment = Assessment.of(urgency, rootCause, English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
             .because(once ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
-            .needs(times == 1 ? List.of()
-                : List.of(Action.of(Action.Type.FOLLOW_UP, blame.nodes(), AbsenceWords.advice(pattern.cause()))));
+            .needs(times == 1 ? List.of() : List.of(AbsenceSteps.precaution(pattern.cause(), blame.nodes())));
         if (pattern.nodes().isEmpty()) {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");

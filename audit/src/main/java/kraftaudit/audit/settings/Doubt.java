@@ -33,7 +33,7 @@ public record Doubt(Kind kind, String key) {
             case ZOOKEEPER -> "most settings of nodes that run with ZooKeeper";
             case RELEASE -> "whether its release accepts " + key;
             case PROVIDER -> "the values that a provider or a template fills in";
-            case CLASS -> "the class given in " + key;
+            case CLASS -> "whether the class in " + key + " is installed";
             case NOT_CHECKED -> "the value of " + key;
             case LEFT_OUT -> "settings that were left out of the collected files";
             case ENCODING -> "whether the file has the same encoding on the node, where Kafka would misread it";

@@ -146,9 +146,9 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("Even the most complete replica lacks "
-            + OffsetWords.some(OffsetWords.byPartition(saved)) + ". Another replica still has those messages, and they can be "
-            + "saved to files.")
+        return saved.isEmpty() ? diagnosis : diagnosis.because("In " + Names.count(partitions(saved).size(), "partition") + ", "
+            + "no single replica has every message. The following messages have to be saved before Kafka discards them: "
+            + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -194,7 +194,8 @@ final class CrashChecks {
         Optional<Replica> leader = served(worst, worst.leader());
         String onLeader = " on " + nodes.name(List.of(worst.leader()));
         if (leader.isEmpty()) {
-            return worst.partition() + " has no folder" + onLeader;
+            return nodes.name(List.of(worst.leader())) + " could become the leader of " + worst.partition() + " with an empty "
+                + "log";
         } else if (worst.records().first() < leader.get().log().end()) {
             return worst.partition() + " lacks " + OffsetWords.of(worst.records()) + onLeader;
         } else if (committedBeyond(worst) == 0) {

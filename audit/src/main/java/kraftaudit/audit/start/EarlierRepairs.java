@@ -48,8 +48,8 @@ final class EarlierRepairs {
             + TimeWords.second(mark.at().timestamp());
         Assessment assessment = Assessment.of(Urgency.OVER, mark, IncidentWords.sentence(what)).at(mark.at().timestamp())
             .because("The repair is in leader epoch " + mark.at().epoch() + ".")
-            .because("The repair let only complete replicas lead. Kafka may call the first elections after it unclean, but they "
-                + "lose nothing.");
+            .because("The repair made the most complete replicas the leaders. Kafka may call the first elections after it "
+                + "unclean, but they lose nothing.");
         if (mark.at().offset() == analysis.last().offset()) {
             Nodes nodes = Nodes.of(analysis);
             assessment = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The repair is in the metadata log, and no quorum has "

@@ -100,8 +100,8 @@ final class MessageChecks {
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
             "it would lead " + BrokerRows.names(alone) + " with an empty log, and no other copy of the messages was found",
             Action.of(Type.CHECK, "Look for the missing partition folders on all of its disks and on the other replicas. Repeat "
-                + "the audit with any that you find. Continue only if the folders are gone for good. You cannot put them back "
-                + "after the broker starts, because new messages will take their offsets."));
+                + "the audit with any that you find. Continue only if the folders are gone for good. Once the broker has "
+                + "started, it is too late to restore a folder."));
     }
 
     private boolean hasLostDirectory(Replica replica) {

@@ -120,7 +120,6 @@ public final class AbsenceWords {
             case FROZEN -> "Find out why Kafka froze: check the host, the garbage collector and the disk for long pauses.";
             case CUT_OFF -> "Find out what cut Kafka off: check the network to and from the other nodes.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
-            case DISK_FULL -> "Find out what filled the disk, and check how much space is free now.";
             case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
             default -> "Look at the host, the garbage collector, the disk and the network.";
         };

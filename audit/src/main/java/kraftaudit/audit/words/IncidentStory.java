@@ -120,7 +120,7 @@ final class IncidentStory {
         } else if (now.size() == 1) {
             say(state + " after " + now.get(0));
         } else if (now.size() == 2 && !present.explained().isEmpty()) {
-            say(state + ": " + IncidentCauses.joined(now));
+            say(state + " after two events: " + IncidentCauses.joined(now));
         } else {
             say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
             sayCauses(now);

@@ -50,7 +50,7 @@ class AfterPowerLossTest {
         Files.write(first, Arrays.copyOf(bytes, 1000));
         String said = plan();
         assertTrue(said.matches(".*orders-3 lacks offsets \\d+ to " + (base - 1) + " on node 2.*"), said);
-        assertTrue(said.matches(".*saves them to files[^.]*orders-3 offsets 596 to 741\\..*"), said);
+        assertTrue(said.matches(".*before Kafka discards them[^.]*orders-3 offsets 596 to 741\\..*"), said);
     }
 
     /** Broker 2's checkpoint has the high watermark 602 for it. */

@@ -36,7 +36,7 @@ class CrashTest {
     @Test
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
-        assertTrue(said.contains("Kafka may elect a leader that lacks")
+        assertTrue(said.contains("Kafka may elect a leader that is missing")
             && said.contains("ends at offset 20 on broker 11, but was committed at least up to offset 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
             + "or with this command, and add them to a new audit");
@@ -54,8 +54,8 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Make Kafka elect only complete replicas as leaders. This affects 14 partitions", "Start nodes 1, 2 and 3, in any "
-                + "order");
+            "Make Kafka elect the most complete replicas as leaders. This affects 14 partitions", "Start nodes 1, 2 and 3, in "
+                + "any order");
     }
 
     /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */

@@ -195,7 +195,7 @@ class LoggedTroubleTest {
         assertTrue(ran.flat().matches("UNCERTAIN .*No other file confirms this.*") && !ran.out().contains("What to do"),
             ran.out());
         assertEquals(0, ran.code());
-        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do Compare this line with the other nodes' logs"));
+        assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do Check the other nodes' logs before you act"));
     }
 
     @ParameterizedTest

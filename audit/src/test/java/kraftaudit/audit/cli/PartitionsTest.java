@@ -107,7 +107,7 @@ class PartitionsTest {
         unclean-2-elected/node13 | partitions | broker 13: unknown
         reformatted-1-one-copy-left | partitions | Stop controller 1 now
         unclean-without-gap | audit | Only the partition folders can show how many messages were lost
-        choose-4.4.0 | audit | folder-gone-0 has no folder on broker 13
+        choose-4.4.0 | audit | broker 13 could become the leader of folder-gone-0 with an empty log
         choose-4.4.0 | partitions --format=json | elect folder-gone N9IPsmRLQoqQf8b9OAkPrg 0 12,11
         unknown-topic | audit | refuses to start: Kafka cannot replay the record at offset 59
         scale-1-to-3 | audit | the new history of node2 and node3, and only node1 still has the old topics (orders)

@@ -111,8 +111,8 @@ class SecondDefectTest {
 
     @Test
     void anOpenTransactionIsNamedAndTheOnlyControllerIsStarted() {
-        has(plan(crash("commit-marker-lost")), "payments-1 end with an unfinished transaction", "Start brokers 1, 2, 3 and 4 and "
-            + "controller 7");
+        has(plan(crash("commit-marker-lost")), "payments-1 each end with an unfinished transaction", "Start brokers 1, 2, 3 and "
+            + "4 and controller 7");
     }
 
     /** Broker 13 is the last known leader of four offline partitions, and its disk is empty. */

@@ -26,8 +26,8 @@ import kraftaudit.replay.cluster.TextLogs;
 public final class LogWords {
     private static final int MOST_FILES = 4;
     /** For trouble that {@link LogTrouble#mayBeForged}. */
-    public static final String MAY_BE_FORGED = "Compare this line with the other nodes' logs before you act. It follows text "
-        + "that came from a client, such as a consumer group name, so a client could have faked it.";
+    public static final String MAY_BE_FORGED = "Check the other nodes' logs before you act. A malicious client can write fake "
+        + "lines into server.log, and the audit cannot rule that out here.";
     /** The next step for an error that the catalogue does not know. */
     public static final String READ_THE_ENTRY = "Read that entry, with its stack trace and the lines before it.";
     private static final Pattern HOLE = Pattern.compile("\\{([a-z_]+)\\}");
