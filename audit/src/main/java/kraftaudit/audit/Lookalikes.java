@@ -23,9 +23,9 @@ public final class Lookalikes {
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
         return Profiles.replacedBy(profile).map(assumed -> "found in a different format than expected, which is allowed while "
-            + "KIP-1262 is a draft. This build of Kafka uses record type " + profile.apiKey() + " and metadata.version level "
-            + profile.firstLevel() + ", instead of " + assumed.apiKey() + " and " + assumed.firstLevel() + ". To make future "
-            + "audits require these numbers, add --profile " + Profiles.numbers(profile));
+            + "KIP-1262 is a draft. This build of Kafka uses record type " + profile.apiKey() + " (expected: "
+            + assumed.apiKey() + ") and metadata.version level " + profile.firstLevel() + " (expected: " + assumed.firstLevel()
+            + "). To make future audits expect this format, add --profile " + Profiles.numbers(profile));
     }
 
     private static String others(Profile profile) {

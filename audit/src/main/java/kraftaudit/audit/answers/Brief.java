@@ -84,7 +84,8 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         }
         Undecided.unused(history()).ifPresent(why -> doubts.add("--high-watermark " + why + "."));
         if (cut) {
-            doubts.add("The metadata log ends early on at least one node, so the audit may not have seen the newest records.");
+            doubts.add("On at least one node, the end of the metadata log is missing, so the audit may not have seen the newest "
+                + "records.");
         }
         signsOfMore().forEach(sign -> doubts.add("The quorum may have later records: " + sign + "."));
         if (!rules.isEmpty()) {

@@ -195,9 +195,9 @@ final class QuorumFaults {
                 NOT_KAFKA, review, scene.dump());
             case "V22" -> new Fault("Someone set the voters by editing the log directly, " + scene.place() + ".",
                 "That is how a quorum is recovered after it has lost its majority. Such a recovery keeps one node's log, and "
-                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "Find out who edited the "
-                    + "metadata log on " + scene.votersName() + ". If you did it with `kraft-audit recover`, keep that "
-                    + "command's manifest.json as evidence."));
+                    + "loses any records that were missing from it.", Action.of(Type.FOLLOW_UP, "Someone changed the voters by "
+                    + "editing the metadata log on " + scene.votersName() + ". Find out who. If you did it with `kraft-audit "
+                    + "recover`, keep that command's manifest.json as evidence."));
             case "C03" -> new Fault("A checkpoint of " + scene.nodeName() + " disagrees with the log about the voters or "
                 + "kraft.version.", "The checkpoint is from another cluster or branch, or Kafka wrote it just after it had "
                 + "truncated its log.", scene.holdUntilRefetched("Do not start the node from this checkpoint."));
@@ -248,7 +248,7 @@ final class QuorumFaults {
 
     private static String checkFails(Scene scene) {
         boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        return provisional ? "The provisional check for KIP-1262 fails: " : "The cluster id check fails: ";
+        return provisional ? "The cluster id check (provisional) fails: " : "The cluster id check fails: ";
     }
 
     private static Action checkBuild(Scene scene) {

@@ -59,9 +59,9 @@ public final class RepairActions {
             return;
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka would discard on startup. Their offsets are marked SAVED in offsets.csv, "
-            + "next to the script. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, you can resend "
-            + "any that are missing from Kafka.";
+        String text = "Save the messages that Kafka would discard on startup. The file offsets.csv, next to the script, lists "
+            + "their offsets under the label SAVED. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, "
+            + "you can resend any that are missing from Kafka.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
             text += " After saving, the script truncates any replica that has a gap in its offsets. The broker later fetches "
                 + "the missing part from the leader.";
@@ -185,8 +185,9 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then add the empty log "
-                + "directory and the broker's server.properties to the new audit, which will plan without the old disk."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then repeat the audit with the "
+                + "new disk's empty log directory and the broker's server.properties. The audit will treat the old disk's data "
+                + "as lost."));
         }
     }
 }

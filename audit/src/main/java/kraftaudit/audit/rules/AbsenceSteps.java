@@ -34,7 +34,8 @@ final class AbsenceSteps {
     /** For a node that is back. The step names the event, because the headline may be about another one. */
     static Action precaution(CauseKind cause, List<Integer> ids) {
         return Action.of(Action.Type.FOLLOW_UP, ids, switch (cause) {
-            case KILLED -> "Kafka was killed earlier. Look for the kernel's OOM killer, a liveness probe or a reboot.";
+            case KILLED -> "Kafka was killed earlier. Check whether the kernel's OOM killer, a liveness probe or a reboot "
+                + "caused that.";
             case POWER_LOSS -> "The machine probably lost power earlier. Find out why.";
             case FROZEN -> "Kafka froze earlier. Check the host, the garbage collector and the disk for long pauses.";
             case CUT_OFF -> "Kafka was cut off from the other nodes earlier. Check the network in both directions.";

@@ -94,6 +94,10 @@ final class HealthRules {
         if (first.type() == Episode.Type.UNCLEAN_ELECTION) {
             return UncleanElections.of(input.analysis(), incident);
         }
+        return assess(input, incident);
+    }
+
+    private static List<Assessment> assess(ClusterInput input, Incident incident) {
         Assessment own = IncidentAssessments.of(input, incident);
         boolean outage = incident.episodes().stream().anyMatch(Episode::isOutage);
         Assessment.Role underPattern = outage ? Assessment.Role.CONSEQUENCE : Assessment.Role.DETAIL;
@@ -104,7 +108,7 @@ final class HealthRules {
         for (Incident incident : input.analysis().unplanned()) {
             if (incident.type() == Incident.Type.UNEXPLAINED_RESTART) {
                 verdict.broken(NOTE, where(input.cluster(), incident.from()), "", "", IncidentWords.summary(incident),
-                    List.of(IncidentAssessments.of(input, incident)));
+                    assess(input, incident));
             }
         }
         cover(input.analysis(), false, verdict);

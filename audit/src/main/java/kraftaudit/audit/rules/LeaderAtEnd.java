@@ -195,7 +195,7 @@ final class LeaderAtEnd {
     private static Assessment down(Analysis analysis, Nodes nodes, boolean sure) {
         QuorumAtEnd quorum = nodes.quorum();
         String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
-            : "The quorum may have no leader, because the files suggest that " + reason(nodes) + ".";
+            : "The quorum may have no leader, because too few voters seem to be running.";
         Optional<Object> refusal = refusal(NextStart.of(analysis), quorum);
         Object rootCause = refusal.isEmpty() ? Liveness.LOST_TAIL
             : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));

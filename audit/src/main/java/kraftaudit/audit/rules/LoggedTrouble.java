@@ -261,8 +261,10 @@ final class LoggedTrouble {
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty())
             .filter(any -> !sameEvent.isExplainedByFiles(trouble)).stream().toList());
-        // Details continue the headline, so they come before what the error means.
-        why.add(details.isEmpty() ? why.size() : 0, details + "See " + cause.line() + "." + trace
+        // Details continue the headline, so they come before what the error means, unless they tell how it ended.
+        boolean past = trouble.kind() == Kind.FAILED_EARLIER;
+        why.add(details.isEmpty() || past ? why.size() : 0, details + (past ? "The error is at " : "See ") + cause.line() + "."
+            + trace
             + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
         long time = trouble.standstills().stream().mapToLong(Standstill::from).min().orElse(began(trouble).utc().orElse(-1));
         Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)

@@ -188,7 +188,7 @@ final class ConnectionChecks {
         }
         mechanism.filter(used -> admitsNobody(node, used)).ifPresent(used -> found.add(withoutUsers(node, Effect.BROKEN,
             List.of(used), "brokers cannot log in to each other, because they use " + used + " and no user has credentials "
-                + "for it", "the brokers' user")));
+                + "for it", "the inter-broker user")));
     }
 
     /** Delegation tokens log in with SCRAM too, and need no user. */

@@ -174,8 +174,8 @@ final class MissingMessages {
                 .needs(Action.of(Action.Type.CHECK, "Some messages of " + (names.size() <= NAMED ? English.and(names)
                     : Names.count(names.size(),
                     "partition"))
-                    + " are on none of the examined disks. Look for them in your backups before the brokers start. If you find "
-                    + "them, repeat the audit and add that backup."));
+                    + " are missing from every examined disk. Look for them in your backups before the brokers start. If you "
+                    + "find them, repeat the audit and add that backup."));
         }
         if (losses == committed) {
             assessment = withCause(assessment);

@@ -66,9 +66,9 @@ public final class AbsenceWords {
         return switch (absence.cause()) {
             case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. That means "
                 + "that the disk was replaced or reformatted.");
-            case DISK_RESTORED -> reported.map(line -> log + " shows a clean shutdown, but the next start found no "
-                + "clean-shutdown file (" + line + "). Either the disk was restored, or the data was moved without the hidden "
-                + "file .kafka_cleanshutdown.");
+            case DISK_RESTORED -> reported.map(line -> log + " shows a clean shutdown, which creates the hidden file "
+                + ".kafka_cleanshutdown. At the next start, that file was gone (" + line + "). Either the disk was restored, or "
+                + "the data was moved without its hidden files.");
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
                 + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition lacked its newest messages")
                 + " (" + event.line() + ").");
@@ -118,7 +118,7 @@ public final class AbsenceWords {
             case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
             case POWER_LOSS -> "Find out why the machine went down.";
             case FROZEN -> "Find out why Kafka froze: check the host, the garbage collector and the disk for long pauses.";
-            case CUT_OFF -> "Find out what cut Kafka off: check the network to and from the other nodes.";
+            case CUT_OFF -> "Find out why Kafka lost contact with the other nodes: check the network in both directions.";
             case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
             case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
             default -> "Look at the host, the garbage collector, the disk and the network.";
@@ -143,7 +143,7 @@ public final class AbsenceWords {
             return Optional.of((killed ? "was killed" : "went down") + " and came back with a new disk");
         }
         if (absence.cause() == CauseKind.DISK_RESTORED) {
-            return Optional.of("was shut down and came back with an older copy of the disk");
+            return Optional.of("was shut down and apparently came back with an older copy of the disk");
         }
         if (absence.isCausedByLeader()) {
             String leader = naming.of("node", List.of(absence.culprit()));

@@ -161,7 +161,7 @@ final class IncidentStory {
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             boolean inTurn = incident.type() != Incident.Type.ELECTION_STORM && clauses.size() == 1
                 && explained.stream().map(Absence::node).distinct().count() > 1;
-            say(causes.all() + (inTurn ? ", the first of them " : ", starting ") + at);
+            say(causes.all() + (inTurn ? " one after another, starting " : ", starting ") + at);
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {
@@ -170,6 +170,9 @@ final class IncidentStory {
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()
             && !IncidentWords.isCut(incident)) {
+            if (incident.episodes().get(0).trigger().type() == Cause.Type.FENCED) {
+                say("the metadata log does not record the cause");
+            }
             say("the cluster was back to normal at " + TimeWords.second(incident.until().timestamp(), from));
         }
     }

@@ -63,7 +63,7 @@ class CrashTest {
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
         assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
-        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect only complete replicas",
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect the most complete replicas",
             "Start controller 1 and brokers 11, 12 and 13");
     }
 
@@ -105,7 +105,7 @@ class CrashTest {
     @Test
     void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect only complete replicas", "Start nodes 1 and 3, in any order");
+        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect the most complete replicas", "Start nodes 1 and 3, in any order");
         assertFalse(said.contains("Stop Kafka"), said);
     }
 

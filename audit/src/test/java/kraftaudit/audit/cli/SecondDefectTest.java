@@ -134,7 +134,7 @@ class SecondDefectTest {
         Captures.unpack(crash("replica-into-metadata-dir"), folder);
         Samples.copy(folder.resolve("node11/data/invoices-0"), folder.resolve("node13/metadata/invoices-0"));
         has(Ran.run("partitions", "--stopped", "--topic", "invoices", folder.toString()).flat(), "broker 13 UNUSED",
-            "Make Kafka elect only complete replicas");
+            "Make Kafka elect the most complete replicas");
         JsonNode diagnosis = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", folder.toString()).out())
             .get("diagnoses").get(0);
         has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "a start can destroy", "invoices-0");
@@ -261,7 +261,7 @@ class SecondDefectTest {
         log[position] ^= 1;
         Files.write(folder.resolve(node).resolve(METADATA), log);
         has(plan(folder, "--stopped"), "move __cluster_metadata-0 out of the log directory",
-            "On nodes " + others + ": Make Kafka elect only complete replicas",
+            "On nodes " + others + ": Make Kafka elect the most complete replicas",
             "Start nodes " + others);
     }
 
@@ -328,7 +328,8 @@ class SecondDefectTest {
         has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, by hand or with this command, and add them "
             + "to a new audit");
         collect(folder.resolve("node13.tar"), disk, settings);
-        has(plan(folder, "--stopped"), "Make Kafka elect only complete replicas", "Start controller 1 and brokers 11, 12 and 13");
+        has(plan(folder, "--stopped"), "Make Kafka elect the most complete replicas", "Start controller 1 and brokers 11, 12 "
+            + "and 13");
     }
 
     @Test

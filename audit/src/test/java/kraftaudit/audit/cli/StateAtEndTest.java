@@ -174,7 +174,7 @@ class StateAtEndTest {
     void aStartThatFindsNoSignOfTheShutdownHasAnOlderDisk() throws Exception {
         String stopped = STOPPED.replace("10:01", "10:03");
         log(1, STOPPED + start("10:02") + unclean("10:02"));
-        assertHas(Ran.run("logs", folder.toString()).flat(), "Node 1 came back with an older copy of the disk");
+        assertHas(Ran.run("logs", folder.toString()).flat(), "Node 1 apparently came back with an older copy of the disk");
         log(1, start("10:02") + unclean("10:02") + stopped + start("10:04") + start("10:05") + unclean("10:05"));
         assertEquals(List.of("VANISHED [1] false"), loggedTrouble());
     }

@@ -49,7 +49,7 @@ public final class Stories {
             return missing(trouble.missing().get(), node);
         }
         if (trouble.isRestoredDisk()) {
-            return Tale.of(node + " came back with an older copy of the disk", "it had shut down cleanly"
+            return Tale.of(node + " apparently came back with an older copy of the disk", "it had shut down cleanly"
                 + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
                 + events.get(0).line() + ")",
                 "either the disk was restored, or the data was moved without the hidden file .kafka_cleanshutdown");
