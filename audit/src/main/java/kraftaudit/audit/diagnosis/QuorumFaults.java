@@ -264,8 +264,8 @@ final class QuorumFaults {
             + "format every new node with --cluster-id. Without the cluster id record, a new node cannot learn the id from the "
             + "quorum.");
         return switch (scene.finding().ruleId()) {
-            case "M10" -> new Fault(fails + "the cluster id record is missing, although the cluster's metadata.version requires "
-                + "it.",
+            case "M10" -> new Fault(fails + "the metadata log does not record the cluster id, although its metadata.version "
+                + "requires that.",
                 "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts "
                     + "this metadata.version as an unstable feature, but never writes the record.", build, keepId);
             case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",

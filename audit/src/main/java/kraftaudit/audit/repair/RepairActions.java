@@ -185,9 +185,9 @@ public final class RepairActions {
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then repeat the audit with the "
-                + "new disk's empty log directory and the broker's server.properties. The audit will treat the old disk's data "
-                + "as lost."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. To tell the audit that the old "
+                + "disk is gone, add the broker's server.properties and its new, empty log directory to the files that you "
+                + "audit."));
         }
     }
 }

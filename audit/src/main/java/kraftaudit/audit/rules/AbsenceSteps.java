@@ -36,7 +36,7 @@ final class AbsenceSteps {
         return Action.of(Action.Type.FOLLOW_UP, ids, switch (cause) {
             case KILLED -> "Kafka was killed earlier. Check whether the kernel's OOM killer, a liveness probe or a reboot "
                 + "caused that.";
-            case POWER_LOSS -> "The machine probably lost power earlier. Find out why.";
+            case POWER_LOSS -> "There are signs of a past power loss. Find out why the machine went down.";
             case FROZEN -> "Kafka froze earlier. Check the host, the garbage collector and the disk for long pauses.";
             case CUT_OFF -> "Kafka was cut off from the other nodes earlier. Check the network in both directions.";
             case DISK_FULL -> "The disk filled up earlier. Check how much space is free now.";

@@ -192,17 +192,15 @@ final class CrashChecks {
     private String example() {
         Loss worst = Collections.max(stakes.avoidable(), Comparator.comparingLong(this::committedBeyond));
         Optional<Replica> leader = served(worst, worst.leader());
-        String onLeader = " on " + nodes.name(List.of(worst.leader()));
+        String elected = nodes.name(List.of(worst.leader())) + " could become the leader of " + worst.partition();
         if (leader.isEmpty()) {
-            return nodes.name(List.of(worst.leader())) + " could become the leader of " + worst.partition() + " with an empty "
-                + "log";
+            return elected + " with an empty log";
         } else if (worst.records().first() < leader.get().log().end()) {
-            return worst.partition() + " lacks " + OffsetWords.of(worst.records()) + onLeader;
+            return elected + ", although it lacks " + OffsetWords.of(worst.records());
         } else if (committedBeyond(worst) == 0) {
-            return worst.partition() + " is shorter" + onLeader + " than on " + nodes.name(List.of(worst.broker()));
+            return elected + ", although " + nodes.name(List.of(worst.broker())) + " has more messages";
         }
-        return worst.partition() + " ends at offset " + leader.get().log().end() + onLeader + ", but was committed at least up "
-            + "to offset "
+        return elected + ". Its replica ends at offset " + leader.get().log().end() + ", but the high watermark had reached "
             + served(worst, worst.broker()).orElseThrow().committedEnd();
     }
 

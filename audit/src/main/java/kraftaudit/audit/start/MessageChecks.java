@@ -153,8 +153,8 @@ final class MessageChecks {
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
             : "Restore the original folder " + (spare.size() == 1 ? "name" : "names") + " of " + BrokerRows.names(spare)
-                + ". The old index files could make retention delete the messages too early, so the script moves those files "
-                + "aside";
+                + ". The script also moves the old index files aside, so that Kafka rebuilds them. A stale index could trigger "
+                + "retention too early";
         String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
         found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
             DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)

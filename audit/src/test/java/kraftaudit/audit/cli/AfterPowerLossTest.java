@@ -49,7 +49,8 @@ class AfterPowerLossTest {
         assertFalse(plan().contains("orders-3 offsets"), plan());
         Files.write(first, Arrays.copyOf(bytes, 1000));
         String said = plan();
-        assertTrue(said.matches(".*orders-3 lacks offsets \\d+ to " + (base - 1) + " on node 2.*"), said);
+        assertTrue(said.matches(".*node 2 could become the leader of orders-3, although it lacks offsets \\d+ to " + (base - 1)
+            + "\\..*"), said);
         assertTrue(said.matches(".*before Kafka discards them[^.]*orders-3 offsets 596 to 741\\..*"), said);
     }
 

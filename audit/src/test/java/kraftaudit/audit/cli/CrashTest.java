@@ -37,7 +37,8 @@ class CrashTest {
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka may elect a leader that is missing")
-            && said.contains("ends at offset 20 on broker 11, but was committed at least up to offset 30"), said);
+            && said.contains("broker 11 could become the leader")
+            && said.contains("Its replica ends at offset 20, but the high watermark had reached 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
             + "or with this command, and add them to a new audit");
         assertFalse(said.contains("Start broker"), said);

@@ -90,6 +90,6 @@ class ShownOutputTest {
         assertEquals(0, shell.waitFor(), printed);
 
         String said = Ran.run("audit", practice, "--stopped").flat();
-        assertTrue(said.contains("The repair is in the metadata log") && !said.contains("Kafka can elect"), said);
+        assertTrue(said.contains("The repair is in the metadata log") && !said.contains("Kafka may elect"), said);
     }
 }

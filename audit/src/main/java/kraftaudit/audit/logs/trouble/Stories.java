@@ -96,7 +96,7 @@ public final class Stories {
     private static Tale tailsCut(List<LogEvent> events, String node) {
         LogEvent first = events.get(0);
         return Tale.of(node + " truncated " + first.field(Field.PARTITION).orElse("a partition") + at(first.first())
-            + ", so messages sent with acks=1 may be lost", "it " + event(first))
+            + ", so messages sent with acks=1 may be lost", node + " " + event(first))
             .thenIf(events.size() > 1, "it logged " + English.count(events.size() - 1L, "more truncation"));
     }
 
