@@ -146,8 +146,11 @@ final class CrashChecks {
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();
-        return saved.isEmpty() ? diagnosis : diagnosis.because("In " + Names.count(partitions(saved).size(), "partition") + ", "
-            + "no single replica has every message. The following messages have to be saved before Kafka discards them: "
+        if (saved.isEmpty()) {
+            return diagnosis;
+        }
+        return diagnosis.because("In " + Names.count(partitions(saved).size(), "partition") + ", no single replica has every "
+            + "message. The following messages have to be saved before Kafka discards them: "
             + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }

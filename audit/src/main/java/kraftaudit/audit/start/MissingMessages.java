@@ -172,8 +172,7 @@ final class MissingMessages {
                 + "have been committed too. New messages will reuse the lost offsets. A consumer that is already past those "
                 + "offsets may skip the new messages.")
                 .needs(Action.of(Action.Type.CHECK, "Some messages of " + (names.size() <= NAMED ? English.and(names)
-                    : Names.count(names.size(),
-                    "partition"))
+                    : Names.count(names.size(), "partition"))
                     + " are missing from every examined disk. Look for them in your backups before the brokers start. If you "
                     + "find them, repeat the audit and add that backup."));
         }

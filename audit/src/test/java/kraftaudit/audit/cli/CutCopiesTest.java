@@ -69,7 +69,8 @@ class CutCopiesTest {
         String audit = Ran.run("audit", folder.toString()).flat();
         assertTrue(audit.startsWith("UNCERTAIN The files of controller 1 may lack part of its metadata log. [F14] Why The log "
             + "ends at offset 37, but "), audit);
-        assertTrue(audit.contains("committed the last 25 metadata records. The metadata log ends early on at least one node"),
+        assertTrue(audit.contains("committed the last 25 metadata records. On at least one node, the end of the metadata log is "
+            + "missing"),
             audit);
         assertMayLose("1");
         // Now only quorum-state shows it, by a leader who is not among the voters of this log.
