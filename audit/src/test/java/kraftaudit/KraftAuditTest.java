@@ -60,7 +60,8 @@ class KraftAuditTest {
     @Test
     void whatHappened() throws Exception {
         try (KraftAudit capture = KraftAudit.read(Samples.folder("lost-voter-change"))) {
-            assertTrue(capture.answers().headline().startsWith("The addition of controller 4"), capture.answers().headline());
+            assertTrue(capture.answers().headline().startsWith("The request to add controller 4 to the voters"),
+                capture.answers().headline());
             ClusterAnswers cluster = capture.answers().clusters().get(0);
             assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
             assertEquals(0, capture.audit().count(Severity.VIOLATION));

@@ -272,7 +272,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1");
         tar("node2");
         tar("node3");
-        assertTrue(run(0, "audit", folder).startsWith("LOST The addition of controller 4 was lost"));
+        assertTrue(run(0, "audit", folder).startsWith("LOST The request to add controller 4 to the voters was lost"));
     }
 
     @Test

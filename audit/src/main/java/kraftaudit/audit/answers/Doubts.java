@@ -83,8 +83,8 @@ final class Doubts {
         List<Action> copyOrRecover = List.of(
             Action.collect(missing),
             Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, recover the quorum from these "
-                + "files. Otherwise skip this step. Do not reformat a controller, because the brokers would rename their "
-                + "partition folders to *-stray.")
+                + "files. Otherwise skip this command. In either case, do not reformat a controller's metadata directory. An "
+                + "empty quorum knows no topics, so the brokers would rename their partition folders to *-stray.")
                 .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs files from a majority of the voters, but has no "

@@ -31,12 +31,12 @@ final class VoterChangeWords {
             + " without having received that change.";
     }
 
-    /** Such as {@code The addition of controller 4}. */
+    /** Such as {@code The request to add controller 4 to the voters}. */
     private static String subject(Transition change) {
         if (!change.onlyAdded().isEmpty()) {
-            return "The addition of " + Names.nodes("controller", change.onlyAdded());
+            return "The request to add " + Names.nodes("controller", change.onlyAdded()) + " to the voters";
         }
         return change.onlyRemoved().isEmpty() ? "A change of the voters"
-            : "The removal of " + Names.nodes("controller", change.onlyRemoved());
+            : "The request to remove " + Names.nodes("controller", change.onlyRemoved()) + " from the voters";
     }
 }

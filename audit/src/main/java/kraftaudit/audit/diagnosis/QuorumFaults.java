@@ -253,7 +253,7 @@ final class QuorumFaults {
 
     private static Action checkBuild(Scene scene) {
         return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka is running. No release up to 4.4 writes "
-            + "the cluster id record. A newer build may write it in a format that the audit does not recognize (see "
+            + "the cluster id record. A newer build may write it in a format that the audit does not recognise (see "
             + "`kraft-audit explain profile`). If your build is meant to support KIP-1262 as proposed, report a bug.");
     }
 

@@ -98,7 +98,7 @@ final class StepWords {
                 : "Generate the repair script" + (who.isEmpty() || pods.isPresent() ? ""
                     : ", and copy the folder `" + Script.FOLDER + "` to " + who)
                 + ". The script deletes nothing: it keeps old files in a backup folder, which you choose with the environment "
-                + "variable OLD. Use --dry-run to preview a step.";
+                + "variable OLD. To preview a step, run the script with --dry-run.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();

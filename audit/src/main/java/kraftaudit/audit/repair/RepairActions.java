@@ -180,14 +180,14 @@ public final class RepairActions {
             .filter(node -> node.node().disks().stream().anyMatch(disk -> disk.contents().listed())).isPresent()));
         if (!listed.get(true).isEmpty()) {
             actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the files again with this command, which verifies "
-                + "where each log ends. The archives that you gave list only file sizes, which are not reliable after a crash.")
+                + "where each log ends. Your archives record only file sizes, which are not reliable after a crash.")
                 .run(Action.COLLECT));
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
-            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. To tell the audit that the old "
-                + "disk is gone, add the broker's server.properties and its new, empty log directory to the files that you "
-                + "audit."));
+            actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then collect that broker's "
+                + "files again, including server.properties, and repeat the audit. The empty log directory shows that the old "
+                + "data is gone."));
         }
     }
 }

@@ -22,6 +22,7 @@ import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -81,7 +82,20 @@ final class IncidentAssessments {
         if (!same.isEmpty()) {
             return whole.joining(same).as(Assessment.Role.DETAIL);
         }
+        if (onlyRepeatsAnError()) {
+            return whole.as(Assessment.Role.DETAIL);
+        }
         return onlyWaitsForStarts() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
+    }
+
+    /** Whether all that happened is one halt or failed restart, which the node's text log tells better. */
+    private boolean onlyRepeatsAnError() {
+        if (incident.absences().size() != 1 || incident.episodes().stream().anyMatch(Episode::isOutage)) {
+            return false;
+        }
+        Absence only = incident.absences().get(0);
+        boolean stated = only.isFailedRestart() || only.ending().filter(Ending::isFailure).isPresent();
+        return stated && incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty() && incident.brokers().equals(List.of(only.node()));
     }
 
     /** Whether the nodes that are still away were all shut down. Whatever keeps them from starting is then the cause. */
@@ -283,8 +297,8 @@ final class IncidentAssessments {
         add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
         add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
-            "Check whether Kafka is still running. If it is, look for a long pause or a network problem. If it is not, look for "
-                + "a kill or a reboot in the logs of the machine or container.");
+            "Find out why Kafka stopped responding. If the process still exists, look for a long pause or a network problem. "
+                + "Otherwise look for a kill or a reboot in the logs of the machine or container.");
     }
 
     /** The brokers that are down, and that its partitions are waiting for. */

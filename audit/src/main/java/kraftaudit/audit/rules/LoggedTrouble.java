@@ -49,6 +49,7 @@ final class LoggedTrouble {
     private final ClusterInput input;
     private final Nodes nodes;
     private final SameEvent sameEvent;
+    private final List<LogTrouble> troubles;
     /** For each root cause, the error that heads its diagnosis. */
     private final Map<Object, Sort> heads = new HashMap<>();
 
@@ -58,6 +59,7 @@ final class LoggedTrouble {
 
     private LoggedTrouble(ClusterInput input, List<LogTrouble> troubles) {
         this.input = input;
+        this.troubles = troubles;
         nodes = Nodes.of(input.analysis());
         sameEvent = new SameEvent(input, nodes, troubles);
     }
@@ -114,8 +116,7 @@ final class LoggedTrouble {
         }
         Optional<Urgency> urgency = urgency(trouble, outdated);
         List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
-        if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isKnownDown(trouble)
-            && !Histories.of(input.analysis()).failedWhileAway(trouble.endings())) {
+        if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isConfirmed(trouble)) {
             broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(trouble, stated(trouble, Urgency.UNCERTAIN,
                 sort(trouble, Urgency.UNCERTAIN)), LogWords.MAY_BE_FORGED)).stream().toList());
             return;
@@ -164,6 +165,14 @@ final class LoggedTrouble {
 
     private boolean isRunning(LogTrouble trouble) {
         return trouble.node().nodeId().stream().anyMatch(id -> nodes.liveness(id) == Liveness.RUNNING);
+    }
+
+    /** Whether other files bear out a line. Another node's log is enough only for trouble that is over, and so needs no step. */
+    private boolean isConfirmed(LogTrouble trouble) {
+        boolean endedElsewhereToo = trouble.ended().isPresent() && troubles.stream().anyMatch(other -> !other.mayBeForged()
+            && other.ended().equals(trouble.ended())
+            && other.cause().map(LogEvent::kind).equals(trouble.cause().map(LogEvent::kind)));
+        return endedElsewhereToo || isKnownDown(trouble) || Histories.of(input.analysis()).failedWhileAway(trouble.endings());
     }
 
     private boolean isKnownDown(LogTrouble trouble) {
@@ -277,7 +286,7 @@ final class LoggedTrouble {
             // Its headline claims no loss.
             return assessment;
         }
-        return assessment.saying(story(trouble).summary() + " No other file confirms this.").because(reason);
+        return assessment.saying(story(trouble).summary() + " The audit could not confirm this.").because(reason);
     }
 
     private Tale story(LogTrouble trouble) {

@@ -128,7 +128,7 @@ final class CrashChecks {
                 + " yet";
             condition = down.size() == 1 ? "This plan assumes that it is down. If it is running, skip the whole plan."
                 : "This plan assumes that they are all down. If they are all running, skip the whole plan. If only some are "
-                    + "down, repeat the audit and list those nodes with --stopped=IDS.";
+                    + "down, repeat the audit and list the stopped nodes with --stopped=IDS.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())

@@ -33,8 +33,8 @@ class AnswersTest {
     void aLostVoterChange() throws Exception {
         Answers answers = answers("lost-voter-change");
         ClusterAnswers cluster = answers.clusters().get(0);
-        assertEquals("The addition of controller 4 was lost, because controller 3 became leader without having received that "
-            + "change.",
+        assertEquals("The request to add controller 4 to the voters was lost, because controller 3 became leader without having "
+            + "received that change.",
             answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));

@@ -63,7 +63,7 @@ class IncompleteCopiesTest {
     void oneControllerOfThreeIsToldAboutTheRecovery() throws IOException {
         unpack("lost-quorum", "node2/", "node3/");
         String said = audit();
-        assertTrue(said.contains("Do not reformat a controller") && said.contains("--voters 1,2,3 --plan"), said);
+        assertTrue(said.contains("do not reformat a controller") && said.contains("--voters 1,2,3 --plan"), said);
     }
 
     /** With the controller, the same broker gets "Do not start": it missed an unclean election. */

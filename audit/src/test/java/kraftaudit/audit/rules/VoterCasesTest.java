@@ -176,7 +176,8 @@ class VoterCasesTest {
         assertEquals("node1", lost.where().copy());
         assertEquals(11, lost.where().offset().orElseThrow());
         String text = kraftaudit.audit.report.AuditText.render(report, "COPIES", kraftaudit.audit.report.Style.PLAIN);
-        assertTrue(text.lines().findFirst().orElseThrow().startsWith("LOST  The addition of controller 4 was lost, "),
+        assertTrue(text.lines().findFirst().orElseThrow().startsWith("LOST  The request to add controller 4 to the voters was "
+            + "lost, "),
             text);
         // with only the dead branch, nothing is known to be lost
         assertEquals("held", word(WrittenCapture.of(WrittenCapture.node(dead, 1, 1)).audit(folder), "V10"));

@@ -131,7 +131,7 @@ public final class Stories {
     }
 
     private static Tale unrecognized(List<LogEvent> events, String node) {
-        return Tale.of(node + " logged an error that kraft-audit does not know", "it was " + LogWords.unknown(events.get(0)))
+        return Tale.of(node + " logged an error that kraft-audit does not recognise", "it was " + LogWords.unknown(events.get(0)))
             .then(repeats(events.subList(0, 1)))
             .thenIf(events.size() > 1, "it also logged " + English.count(events.size() - 1L, "other unknown error"));
     }
