@@ -29,6 +29,7 @@ public final class OutageText implements Consumer<Outage> {
 
     private final boolean details;
     private final Map<Fate, List<String>> partitions = new LinkedHashMap<>();
+    private final Map<Fate, Long> longest = new LinkedHashMap<>();
 
     /** What partitions have in common that are told of together. */
     private record Fate(Problem problem, long from, Optional<Long> to, boolean cut, String begun, String ended) {
@@ -41,9 +42,10 @@ public final class OutageText implements Consumer<Outage> {
 
     @Override
     public void accept(Outage outage) {
-        partitions.computeIfAbsent(new Fate(outage.problem(), second(outage.from()), outage.to().map(OutageText::second),
-            outage.cut(), outage.begun(), outage.ended()),
-            fate -> new ArrayList<>()).add(outage.partition());
+        Fate fate = new Fate(outage.problem(), second(outage.from()), outage.to().map(OutageText::second), outage.cut(),
+            outage.begun(), outage.ended());
+        partitions.computeIfAbsent(fate, any -> new ArrayList<>()).add(outage.partition());
+        outage.to().ifPresent(to -> longest.merge(fate, to.timestamp() - outage.from().timestamp(), Math::max));
     }
 
     /** Partitions that recover within a second have one fate. */
@@ -66,7 +68,7 @@ public final class OutageText implements Consumer<Outage> {
             List<String> names = fate.getValue().stream().sorted(BY_NUMBER).toList();
             String times = time(what.from()) + what.to()
                 .map(to -> " to " + time(to)
-                + (what.cut() ? " or later" : " (" + Times.lasted(Math.max(0, to - what.from())) + ")"))
+                + (what.cut() ? " or later" : " (" + Times.lasted(Math.max(0, longest.get(what))) + ")"))
                 .orElse(", and still at the end");
             page.blank().line(2, 4, times + ": " + English.count(names.size(), "partition") + " with "
                 + what.problem().words() + ": "

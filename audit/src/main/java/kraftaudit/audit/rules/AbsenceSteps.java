@@ -34,8 +34,8 @@ final class AbsenceSteps {
     /** For a node that is back. The step names the event, because the headline may be about another one. */
     static Action precaution(CauseKind cause, List<Integer> ids) {
         return Action.of(Action.Type.FOLLOW_UP, ids, switch (cause) {
-            case KILLED -> "Kafka was killed earlier. Check whether the kernel's OOM killer, a liveness probe or a reboot "
-                + "caused that.";
+            case KILLED -> "Kafka was killed earlier. Check whether the kernel's OOM killer, a liveness probe, a stop timeout "
+                + "or a reboot caused that.";
             case POWER_LOSS -> "There are signs of a past power loss. Find out why the machine went down.";
             case FROZEN -> "Kafka froze earlier. Check the host, the garbage collector and the disk for long pauses.";
             case CUT_OFF -> "Kafka was cut off from the other nodes earlier. Check the network in both directions.";

@@ -63,6 +63,10 @@ public final class AbsenceWords {
             return calls.map(line -> "Requests from several nodes to " + names.apply(List.of(absence.culprit())) + " timed out ("
                 + line + ").");
         }
+        if (absence.isKilledInShutdown()) {
+            return reported.map(line -> log + " breaks off during the shutdown, and the next start had to recover the "
+                + "partitions (" + line + "). Often the stop timeout of systemd or Kubernetes is too short.");
+        }
         return switch (absence.cause()) {
             case DISK_REPLACED -> Optional.of("When " + node + " registered again, all its directory ids were new. That means "
                 + "that the disk was replaced or reformatted.");
@@ -133,7 +137,8 @@ public final class AbsenceWords {
 
     private static Optional<String> predicate(Absence absence, Naming naming) {
         if (absence.cause() == CauseKind.KILLED) {
-            return Optional.of("was killed");
+            return Optional.of(absence.isKilledInShutdown() ? "began to shut down, but was killed before finishing" : "was "
+                + "killed");
         }
         if (absence.cause() == CauseKind.POWER_LOSS) {
             return Optional.of("lost power");

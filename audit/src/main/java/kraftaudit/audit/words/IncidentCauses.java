@@ -1,6 +1,7 @@
 package kraftaudit.audit.words;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -172,8 +173,12 @@ record IncidentCauses(Incident incident, Naming naming) {
         if (first.trigger().type() == Cause.Type.REGISTERED && first.lasts()) {
             words.append(" and never began to serve");
         }
-        if (failures.size() > failures.stream().map(Episode::node).distinct().count()) {
-            words.append(" (").append(failures.size()).append(causes == 1 ? " times)" : " failures in all)");
+        List<Integer> failed = failures.stream().map(Episode::node).toList();
+        List<Integer> repeaters = failed.stream().distinct().filter(id -> Collections.frequency(failed, id) > 1).sorted().toList();
+        if (causes == 1 && !repeaters.isEmpty() && Set.copyOf(failed).size() == 1) {
+            words.append(" (").append(failures.size()).append(" times)");
+        } else if (!repeaters.isEmpty()) {
+            words.append(" (").append(naming.of("broker", repeaters)).append(" failed more than once)");
         }
         List<Integer> before = incident.alreadyDown();
         if (!before.isEmpty()) {

@@ -165,7 +165,8 @@ final class IncidentStory {
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {
-            say(causes.silence().orElseThrow() + ", starting at " + TimeWords.second(from));
+            long silent = incident.of(Episode.Type.NO_QUORUM_LEADER).get(0).began().time();
+            say(causes.silence().orElseThrow() + ", starting at " + TimeWords.second(silent));
             sayCauses(clauses);
         }
         if (explained.isEmpty() && !incident.lasts() && incident.episodes().get(0).isOfBroker()

@@ -139,7 +139,8 @@ public final class IncidentWords {
     /** For how long the partitions of an outage were in it; empty if no time passed. */
     static String length(Incident incident, Reach outage, Episode.Type type) {
         Optional<Long> since = outage.lasting() > 0 ? Optional.empty() : silentSince(incident, outage);
-        long longest = since.map(from -> outage.until().orElseThrow().timestamp() - from).orElse(outage.longest());
+        long longest = since.map(from -> Math.max(outage.longest(), endOfFirstOutage(incident, type) - from))
+            .orElse(outage.longest());
         boolean noticedLate = since.isEmpty()
             && incident.of(type).stream().anyMatch(one -> one.trigger().type() == Cause.Type.FENCED);
         if (longest == 0) {
@@ -147,6 +148,18 @@ public final class IncidentWords {
         }
         String atLeast = outage.partitions() == 1 ? " for at least " : ", the longest for at least ";
         return (noticedLate ? atLeast : " for up to ") + TimeWords.lasted(longest);
+    }
+
+    /** The first time at which no partition was in an outage of this type any more. */
+    private static long endOfFirstOutage(Incident incident, Episode.Type type) {
+        List<Episode> outages = incident.of(type);
+        long end = outages.get(0).until(incident.until()).timestamp();
+        for (Episode outage : outages) {
+            if (outage.from().timestamp() <= end) {
+                end = Math.max(end, outage.until(incident.until()).timestamp());
+            }
+        }
+        return end;
     }
 
     /** Such as {@code 2 partitions are offline when the log ends (the first since ...)}. */
@@ -170,6 +183,10 @@ public final class IncidentWords {
         String longest = TimeWords.lasted(reach.longest());
         if (open && reach.longest() == 0) {
             return were + " at " + from;
+        }
+        if (episodes.size() > reach.partitions()) {
+            return were + " on and off from " + from + ", and the longest outage lasted " + (open || fenced ? "at least " : "")
+                + longest;
         }
         if (open || fenced) {
             return alike ? were + " for at least " + longest + ", starting at " + from

@@ -210,9 +210,10 @@ public final class Incidents {
         long from = episode.began().time();
         long until = episode.until(end).timestamp();
         if (episode.type() == Episode.Type.NO_QUORUM_LEADER) {
+            long missedBy = Math.min(until + Thresholds.AFTERMATH, notices.nextSilence(until));
             int onlyVoter = intent.onlyVoter(episode).orElse(-1);
             return first(troubles, down -> down.isFailure() && down.began().time() >= until
-                    && down.began().time() - until <= Thresholds.AFTERMATH && !notices.failedAfter(down, until))
+                    && down.began().time() <= missedBy && !notices.failedAfter(down, until))
                 .or(() -> first(groups(Incident.Type.RESTART), down -> down.node() == onlyVoter
                     && down.began().time() <= from && down.until(end).timestamp() >= until));
         }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
@@ -25,10 +26,14 @@ final class Notices {
     private final Map<Episode, Optional<Absence>> explained = new IdentityHashMap<>();
     /** See {@link Notice#upSince}. */
     private final Map<Episode, Long> upSince = new IdentityHashMap<>();
+    private final List<Episode> silences;
+    private final List<Absence> standstills;
 
     /** @param quorum see {@link QuorumHealth} */
     Notices(Absences absences, Health health, List<Episode> quorum) {
         this.absences = absences;
+        silences = Episode.only(Episode.Type.NO_QUORUM_LEADER, quorum);
+        standstills = silences.isEmpty() ? List.of() : absences.standstills();
         noteReturns(Episode.only(Episode.Type.BROKER_DOWN, health.episodes()));
         noteReturns(Episode.only(Episode.Type.CONTROLLER_RESTART, quorum));
         for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
@@ -70,6 +75,12 @@ final class Notices {
                 upSince.getOrDefault(episode, -1L)))));
     }
 
+    /** When the quorum next lost a leader that had served for long enough to miss every broker that was down at a time. */
+    long nextSilence(long time) {
+        return silences.stream().mapToLong(silence -> silence.began().time()).filter(began -> began >= time).limit(1)
+            .filter(began -> began - time > Thresholds.LONGEST_SESSION).findFirst().orElse(Long.MAX_VALUE);
+    }
+
     /** Whether a broker is known to have run until after a time. */
     boolean failedAfter(Episode down, long time) {
         return absence(down).filter(absence -> absence.ending().filter(Ending::isFailure).isPresent() && absence.from() > time)
@@ -98,8 +109,19 @@ final class Notices {
     /** A node that is both broker and controller is noticed twice. Its broker tells more. */
     List<Absence> absences(List<Episode> episodes) {
         List<Episode> ofNodes = episodes.stream().filter(episode -> episode.partition().isEmpty()).toList();
-        return ofNodes.stream().filter(episode -> ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
+        List<Absence> noticed = ofNodes.stream().filter(episode -> ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
             .flatMap(episode -> absence(episode).stream()).toList();
+        Stream<Absence> unnoticed = standstills.stream()
+            .filter(still -> ofNodes.stream().anyMatch(episode -> haltedQuorum(still, episode)))
+            .filter(still -> noticed.stream().noneMatch(other -> other.node() == still.node() && other.overlaps(still)));
+        return Stream.concat(noticed.stream(), unnoticed).toList();
+    }
+
+    /** Whether the quorum had no leader for just as long as a node stood still. No record can name that node. */
+    private static boolean haltedQuorum(Absence still, Episode episode) {
+        return episode.type() == Episode.Type.NO_QUORUM_LEADER && !episode.lasts()
+            && Math.abs(still.from() - episode.began().time()) <= Thresholds.ELECTION
+            && Math.abs(still.notice().back().orElseThrow() - episode.ended().orElseThrow().time()) <= Thresholds.ELECTION;
     }
 
     /** Whether a broker was down for the same event that an episode shows of the controller in its process. */

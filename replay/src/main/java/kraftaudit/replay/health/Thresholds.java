@@ -22,6 +22,10 @@ final class Thresholds {
     static final long NO_LEADER = 10 * SECOND;
     /** After a time without a leader, the nodes that were down with it have registered or are fenced within this time. */
     static final long AFTERMATH = MINUTE;
+    /** The session of a broker lasts for 9 s by default, and for this long with Strimzi. */
+    static final long LONGEST_SESSION = 18 * SECOND;
+    /** Voters that can reach each other elect a leader within this time. */
+    static final long ELECTION = 4 * SECOND;
     /** Copies that end closer to each other are taken for a capture of running nodes. */
     static final long EARLY_COPY = MINUTE;
 

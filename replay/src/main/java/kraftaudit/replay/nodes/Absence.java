@@ -105,6 +105,17 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.STOPPED && !failedStarts.isEmpty();
     }
 
+    /** Whether a process that vanished went on logging after its term. Then it had lost the lead for another reason. */
+    boolean outlivedTerm() {
+        return lostTerm.isPresent() && ending.filter(end -> end.kind() == Ending.Kind.VANISHED)
+            .filter(end -> end.at().millis() - lostTerm.get().last() > NodeStates.SAME_MOMENT_MS).isPresent();
+    }
+
+    /** Whether it was asked to stop, and was not given the time to finish. */
+    public boolean isKilledInShutdown() {
+        return cause == CauseKind.KILLED && ending.filter(end -> end.kind() == Ending.Kind.SHUTDOWN_UNFINISHED).isPresent();
+    }
+
     /** Whether the node came back with other files than it had left. */
     private boolean hasOtherDisk() {
         return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
@@ -131,7 +142,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** Whether something shows that it was not part of planned work. */
     public boolean isAbrupt() {
-        return hasOtherDisk()
+        return hasOtherDisk() || isKilledInShutdown()
             || ending.map(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure()).orElse(lostTerm.isPresent());
     }
 }

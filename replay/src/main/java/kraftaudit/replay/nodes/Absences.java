@@ -58,7 +58,12 @@ public final class Absences {
     }
 
     public Absence explain(Notice notice) {
-        Absence open = Absence.unexplained(notice, lostTerm(notice));
+        Absence absence = withTerm(notice, lostTerm(notice));
+        return absence.outlivedTerm() ? withTerm(notice, Optional.empty()) : absence;
+    }
+
+    private Absence withTerm(Notice notice, Optional<Term> lostTerm) {
+        Absence open = Absence.unexplained(notice, lostTerm);
         Absence absence = told(notice).map(log -> onsets.date(explain(open, log), log)).filter(Absences::isTold).findFirst()
             .orElseGet(() -> ended(open, Optional.empty(), List.of()));
         // A disk is often replaced because it has failed, and then that is the cause.
@@ -128,6 +133,12 @@ public final class Absences {
     public List<Absence> standstills(int node) {
         return logs.ofNode(node).stream().flatMap(log -> log.events().stream()).filter(event -> event.is(Stalls.STOOD_STILL))
             .flatMap(event -> Standstill.of(event).map(still -> frozen(node, still, event)).stream()).toList();
+    }
+
+    /** Those of all nodes. */
+    public List<Absence> standstills() {
+        return logs.nodes().stream().flatMap(log -> log.nodeId().stream().boxed()).distinct()
+            .flatMap(node -> standstills(node).stream()).toList();
     }
 
     private static Absence frozen(int node, Standstill still, LogEvent event) {
@@ -214,7 +225,7 @@ public final class Absences {
         List<KafkaProcess> others = log.processes().stream().filter(process -> process != serving.orElse(null)).toList();
         Absence left = ended(open, ending, failures(others, away, until));
         return ending.filter(any -> !open.lasts()).flatMap(end -> Comeback.after(end, log))
-            .map(found -> left.reportedAs(found.disk(), found.shownBy())).orElse(left);
+            .map(found -> left.reportedAs(found.cause(), found.shownBy())).orElse(left);
     }
 
     /** Its last line can be long before its end, but its successor has to be the process with which the node came back. */

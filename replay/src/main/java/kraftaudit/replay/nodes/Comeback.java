@@ -9,11 +9,11 @@ import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 
 /**
- * What a process found on its disk at the start, if that is not what the process before it had left.
+ * What a process found on its disk at the start, if that is not what the log of the process before it suggests.
  *
  * @param shownBy the line of the later process that says so
  */
-public record Comeback(CauseKind disk, LogEvent shownBy) {
+public record Comeback(CauseKind cause, LogEvent shownBy) {
     /** Kafka logs two lines for a damaged segment. A kill can tear the one write that is under way. */
     private static final int LINES_OF_ONE_TORN_WRITE = 2;
 
@@ -34,9 +34,11 @@ public record Comeback(CauseKind disk, LogEvent shownBy) {
             return after.stream().filter(Comeback::showsLostWrites).findFirst()
                 .map(event -> new Comeback(CauseKind.POWER_LOSS, event));
         }
-        boolean closedDisks = ending.kind() == Ending.Kind.STOPPED && before.stream().noneMatch(Comeback::mayLeaveDiskOpen);
-        return after.stream().filter(event -> closedDisks && event.is("UNCLEAN_START")).findFirst()
-            .map(event -> new Comeback(CauseKind.DISK_RESTORED, event));
+        if (ending.isFailure() || before.stream().anyMatch(Comeback::mayLeaveDiskOpen)) {
+            return Optional.empty();
+        }
+        CauseKind cause = ending.kind() == Ending.Kind.STOPPED ? CauseKind.DISK_RESTORED : CauseKind.KILLED;
+        return after.stream().filter(event -> event.is("UNCLEAN_START")).findFirst().map(event -> new Comeback(cause, event));
     }
 
     private static boolean showsLostWrites(LogEvent event) {

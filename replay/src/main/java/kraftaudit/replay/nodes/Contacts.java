@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.FailedCalls.Purpose;
+import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
 
@@ -27,8 +28,12 @@ final class Contacts {
     private final List<Call> all;
     private final long end;
 
-    /** @param logEnd the time of the caller's last line */
-    private record Call(int caller, FailedCalls failed, long logEnd) {
+    /** @param log the caller's */
+    private record Call(int caller, FailedCalls failed, NodeLog log) {
+        long logEnd() {
+            return log.last().millis();
+        }
+
         boolean isToController() {
             return failed.purpose() != Purpose.REPLICATION;
         }
@@ -46,8 +51,7 @@ final class Contacts {
     }
 
     private static Stream<Call> calls(NodeLog log) {
-        long logEnd = log.last().millis();
-        return log.failedCalls().stream().map(failed -> new Call(log.nodeId().getAsInt(), failed, logEnd));
+        return log.failedCalls().stream().map(failed -> new Call(log.nodeId().getAsInt(), failed, log));
     }
 
     /** The time of the last line in any log. */
@@ -194,6 +198,13 @@ final class Contacts {
     Optional<FailedCalls> firstRefusal(int node, long from, long until) {
         return refusals(node).filter(failed -> failed.first().millis() >= from && failed.first().millis() <= until)
             .min(Comparator.comparing(FailedCalls::first));
+    }
+
+    /** Whether the process that made some calls was already running at a time. Otherwise it had no connection to lose. */
+    boolean callerRanAt(FailedCalls failed, long time) {
+        return all.stream().filter(call -> call.failed() == failed).flatMap(call -> call.log().processes().stream())
+            .filter(KafkaProcess::startSeen).map(process -> process.first().millis())
+            .noneMatch(start -> start > time && start <= failed.first().millis());
     }
 
     private Stream<FailedCalls> refusals(int node) {

@@ -50,8 +50,9 @@ final class Onsets {
         }
         long time = refused.get().first().millis();
         // Followers always have a fetch open, so they lose their connection at once.
-        boolean atOnce = refused.get().purpose() == FailedCalls.Purpose.REPLICATION || time - alive <= NodeStates.SAME_MOMENT_MS;
-        return new Onset(time, atOnce);
+        boolean fetching = refused.get().purpose() == FailedCalls.Purpose.REPLICATION
+            && contacts.callerRanAt(refused.get(), alive);
+        return new Onset(time, fetching || time - alive <= NodeStates.SAME_MOMENT_MS);
     }
 
     /** The end of the files of a node that has not come back. */

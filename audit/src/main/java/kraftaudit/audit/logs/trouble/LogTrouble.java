@@ -167,7 +167,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return node.processes().stream().flatMap(process -> process.ending().stream())
             .filter(ending -> ending.kind() == Ending.Kind.STOPPED)
             .flatMap(ending -> Comeback.after(ending, node).stream().map(found -> new LogTrouble(Kind.SURVIVED, node,
-                List.of(ending), List.of(found.shownBy()), at(node, found.disk()), Optional.empty(), Optional.empty())))
+                List.of(ending), List.of(found.shownBy()), at(node, found.cause()), Optional.empty(), Optional.empty())))
             .toList();
     }
 
@@ -181,7 +181,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<Integer> together = logs.nodes().stream()
             .filter(other -> other == node || other.clusterId().equals(node.clusterId()) && vanishedMeanwhile(other))
             .flatMap(other -> other.nodeId().stream().boxed()).toList();
-        CauseKind cause = Comeback.after(endings.get(endings.size() - 1), node).map(Comeback::disk).orElse(blame.kind());
+        CauseKind cause = Comeback.after(endings.get(endings.size() - 1), node).map(Comeback::cause).orElse(blame.kind());
         return blaming(new Blame(cause, together));
     }
 
