@@ -7,7 +7,7 @@ import kraftaudit.replay.cluster.LogEvent;
 
 /** The kinds of cause. Programs get them as strings, so more can follow. */
 public enum CauseKind {
-    /** The process ended without a line in its text log. A machine that lost power and no data looks the same. */
+    /** The process ended without an error or a complete shutdown. A machine that lost power and no data looks the same. */
     KILLED,
     /** The process stood still, and then went on. */
     FROZEN,
