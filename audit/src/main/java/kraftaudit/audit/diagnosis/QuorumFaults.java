@@ -14,6 +14,7 @@ import kraftaudit.audit.words.Names;
 
 /** What it means for an operator that a rule about the quorum or the cluster id is broken: what happened, why, and what to do. */
 final class QuorumFaults {
+    private static final String CHECK_FAILS = "The cluster id check fails: ";
     private static final String NOT_KAFKA = "Kafka does not write this by itself. The record was edited, written by another "
         + "program, or copied in from another log.";
     private static final String REJOIN = "Once the quorum has a leader, remove %s with `kafka-metadata-quorum.sh "
@@ -63,12 +64,12 @@ final class QuorumFaults {
     private static Assessment over(Scene scene, long corrected) {
         Finding finding = scene.finding();
         boolean ofClusterId = finding.ruleId().equals("M10");
-        String summary = ofClusterId ? checkFails(scene) + "the cluster id was recorded late, at metadata offset " + corrected
+        String summary = ofClusterId ? CHECK_FAILS + "the cluster id was recorded late, at metadata offset " + corrected
             + " instead of " + scene.place() + "."
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
         return Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary).about(scene.concerned())
             .at(finding.where().timestamp().orElse(-1)).because(scene.evidence())
-            .needs(ofClusterId ? List.of(checkBuild(scene)) : List.of());
+            .because(ofClusterId ? proviso(scene) : List.of()).needs(ofClusterId ? List.of(checkBuild(scene)) : List.of());
     }
 
     private static Assessment observerIsAhead(Scene scene) {
@@ -246,9 +247,13 @@ final class QuorumFaults {
         };
     }
 
-    private static String checkFails(Scene scene) {
-        boolean provisional = scene.cluster().filter(report -> report.analysis().profile().tentative()).isPresent();
-        return provisional ? "The cluster id check (provisional) fails: " : "The cluster id check fails: ";
+    private static List<String> proviso(Scene scene) {
+        return scene.cluster().filter(report -> report.analysis().profile().tentative())
+            .map(any -> "This result is provisional, because KIP-1262 is still a draft.").stream().toList();
+    }
+
+    private static Fault checkFails(Scene scene, String what, String why, Action... steps) {
+        return new Fault(CHECK_FAILS + what, why + proviso(scene).stream().map(" "::concat).findFirst().orElse(""), steps);
     }
 
     private static Action checkBuild(Scene scene) {
@@ -258,28 +263,26 @@ final class QuorumFaults {
     }
 
     private static Fault ofClusterId(Scene scene) {
-        String fails = checkFails(scene);
         Action build = checkBuild(scene);
         Action keepId = Action.of(Type.FOLLOW_UP, "Keep cluster.id in the meta.properties of " + scene.votersName() + ", and "
             + "format every new node with --cluster-id. Without the cluster id record, a new node cannot learn the id from the "
             + "quorum.");
         return switch (scene.finding().ruleId()) {
-            case "M10" -> new Fault(fails + "the metadata log does not record the cluster id, although its metadata.version "
-                + "requires that.",
+            case "M10" -> checkFails(scene, "the metadata log has no cluster id record, but its metadata.version requires one.",
                 "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts "
                     + "this metadata.version as an unstable feature, but never writes the record.", build, keepId);
-            case "M11" -> new Fault(fails + "metadata.version was raised " + scene.place() + " without a new cluster id record.",
+            case "M11" -> checkFails(scene, "metadata.version was raised " + scene.place() + " without a new cluster id record.",
                 "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
                 keepId);
-            case "M12" -> new Fault(fails + "a second, different cluster id is recorded " + scene.place() + ".",
+            case "M12" -> checkFails(scene, "a second, different cluster id is recorded " + scene.place() + ".",
                 "The controllers were formatted with different ids, or these are the files of two clusters.",
                 Action.of(Type.FOLLOW_UP, scene.voters(), "Compare cluster.id in meta.properties with the id that the brokers "
                     + "use."), Action.of(Type.FOLLOW_UP,
                         FORMAT_AGAIN.formatted("If a controller has another id, format it")));
-            case "M13" -> new Fault(fails + "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
+            case "M13" -> checkFails(scene, "the cluster id was recorded " + scene.place() + ", before metadata.version allowed "
                 + "it.", "An upgrade wrote its records in the wrong order, or this build of Kafka uses that record key for "
                 + "something else.", build);
-            case "M14" -> new Fault(fails + scene.concernedName() + " and the metadata log have different cluster ids.",
+            case "M14" -> checkFails(scene, scene.concernedName() + " and the metadata log have different cluster ids.",
                 "The node was formatted with the wrong id, or its directory is from another cluster.",
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
                     + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
@@ -290,7 +293,7 @@ final class QuorumFaults {
                     + " has it."), Action.of(Type.FOLLOW_UP, "On a node that has another id and has never run, move the log "
                     + "directory aside and format a new one with the right id. If it has run, keep a copy of meta.properties and "
                     + "correct the id, but never where the log belongs to another cluster."));
-            case "M17" -> new Fault(fails + "a checkpoint of " + scene.nodeName()
+            case "M17" -> checkFails(scene, "a checkpoint of " + scene.nodeName()
                 + " does not have exactly one cluster id record.",
                 "The release of Kafka that wrote the checkpoint does not know the record, or the file was edited.", build,
                 keepId);

@@ -186,8 +186,8 @@ public final class RepairActions {
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then collect that broker's "
-                + "files again, including server.properties, and repeat the audit. The empty log directory shows that the old "
-                + "data is gone."));
+                + "files again, including server.properties, and repeat the audit. The new audit will see the empty replacement "
+                + "disk, and stop waiting for the old data."));
         }
     }
 }

@@ -74,7 +74,7 @@ public final class CheckpointWords {
     static String sentences(CheckpointCheck.Result result) {
         String other = result.earlier().isPresent() ? "the earlier checkpoint" : "the metadata log";
         CheckpointComparison comparison = result.withLog();
-        return "The checkpoint " + String.join(". It also ", parts(other, "is missing ", comparison)) + total(comparison) + ".";
+        return "The checkpoint " + String.join(". It also ", parts(other, "lacks ", comparison)) + total(comparison) + ".";
     }
 
     private static String against(String other, String lacks, CheckpointComparison comparison) {

@@ -122,7 +122,7 @@ final class RepeatedTrouble {
             case KILLED -> was + " killed";
             case FROZEN -> "froze";
             case CUT_OFF -> was + " cut off";
-            case SLOW_NETWORK -> "had slow connections to the controllers";
+            case SLOW_NETWORK -> "got no timely answers from the active controller";
             case OUT_OF_MEMORY -> "ran out of memory";
             default -> "froze or " + was + " cut off";
         };

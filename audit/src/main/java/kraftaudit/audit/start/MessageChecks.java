@@ -146,8 +146,8 @@ final class MessageChecks {
         String cause = switch (why) {
             case NO_TOPIC_ID -> "Kafka would set aside " + places + ", where partition.metadata is missing";
             case MARKED_DELETED -> "Kafka would delete " + places;
-            default -> "Kafka ignores " + (spare.size() == 1 ? "this folder because of its name: "
-                : "these folders because of their names: ") + places;
+            default -> "Kafka ignores " + (spare.size() == 1 ? "this renamed partition folder: " : "these renamed partition "
+                + "folders: ") + places;
         };
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))

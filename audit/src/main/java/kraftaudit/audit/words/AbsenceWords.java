@@ -159,7 +159,7 @@ public final class AbsenceWords {
             return Optional.of("halted");
         }
         if (absence.isFailedRestart()) {
-            return Optional.of("went down for a restart that failed");
+            return Optional.of("was shut down and failed to restart");
         }
         if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();
@@ -170,7 +170,7 @@ public final class AbsenceWords {
         return switch (absence.cause()) {
             case FROZEN -> Optional.of("froze" + length + led);
             case CUT_OFF -> Optional.of(led.isEmpty() ? "was cut off from the controllers" : "was cut off" + led);
-            case SLOW_NETWORK -> Optional.of("had slow connections to the controllers");
+            case SLOW_NETWORK -> Optional.of("got no timely answers from the active controller");
             case OUT_OF_MEMORY -> Optional.of("ran out of memory and stalled" + led);
             default -> Optional.of("froze or was cut off" + led).filter(any -> !led.isEmpty());
         };

@@ -174,7 +174,8 @@ record IncidentCauses(Incident incident, Naming naming) {
             words.append(" and never began to serve");
         }
         List<Integer> failed = failures.stream().map(Episode::node).toList();
-        List<Integer> repeaters = failed.stream().distinct().filter(id -> Collections.frequency(failed, id) > 1).sorted().toList();
+        List<Integer> repeaters = failed.stream().distinct().filter(id -> Collections.frequency(failed, id) > 1).sorted()
+            .toList();
         if (causes == 1 && !repeaters.isEmpty() && Set.copyOf(failed).size() == 1) {
             words.append(" (").append(failures.size()).append(" times)");
         } else if (!repeaters.isEmpty()) {

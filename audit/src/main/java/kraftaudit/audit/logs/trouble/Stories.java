@@ -105,7 +105,7 @@ public final class Stories {
         boolean single = partitions.size() == 1;
         return Tale.of(node + " dropped committed messages from "
             + (single ? partitions.get(0) : English.count(partitions.size(), "partition")),
-            "it truncated " + (single ? "that log" : "those logs") + " below the high watermark"
+            "it truncated " + (single ? "its replica" : "its replicas") + " below the high watermark"
                 + (single || !events.get(0).first().isKnown() ? "" : ", beginning") + at(events.get(0).first()));
     }
 
@@ -124,7 +124,7 @@ public final class Stories {
             return Tale.of(who + ": " + event(event));
         }
         if (event.reason().isPresent()) {
-            return Tale.of(who + ": " + cause(event), "the node also logged this: " + LogWords.message(event));
+            return Tale.of(who + ": " + cause(event), "Kafka's log entry says that " + LogWords.message(event));
         }
         return Tale.of(who + ": " + LogWords.message(event))
             .then(LogWords.reason(event).map(exception -> "the exception was " + exception));
