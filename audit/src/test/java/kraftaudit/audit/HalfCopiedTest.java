@@ -131,8 +131,8 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN The files of .* may lack part of its metadata log\\. Controller 2 "
-            + "has a similar problem\\..* Why The log ends at offset .*"));
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN Part of the metadata log of .* may be missing, either on its disk "
+            + "or only in your copy\\. Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
     }
 
     @Test

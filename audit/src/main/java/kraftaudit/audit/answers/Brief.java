@@ -55,7 +55,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return "There is no metadata to recover from.";
         }
         if (history().copy(copy.get()).isEmpty()) {
-            return "Do NOT use this metadata log. It is the new one, created when the quorum was reformatted.";
+            return "the old metadata log, NOT the new one that was created when the quorum was reformatted";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";

@@ -269,8 +269,9 @@ final class QuorumFaults {
             + "quorum.");
         return switch (scene.finding().ruleId()) {
             case "M10" -> checkFails(scene, "the metadata log has no cluster id record, but its metadata.version requires one.",
-                "The controller that set this metadata.version did not write a cluster id record with it. Kafka 4.4 accepts "
-                    + "this metadata.version as an unstable feature, but never writes the record.", build, keepId);
+                "The controller that set this metadata.version did not write a cluster id record with it. With unstable feature "
+                    + "versions enabled, Kafka 4.4 lets you set this metadata.version, but never writes the record.", build,
+                    keepId);
             case "M11" -> checkFails(scene, "metadata.version was raised " + scene.place() + " without a new cluster id record.",
                 "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,
                 keepId);

@@ -74,9 +74,9 @@ final class RuleDefaults {
         return switch (finding.ruleId()) {
             case "F01" -> Optional.of(new Headline("The audit may be incomplete, because it could not rely on "
                 + finding.subject() + ".", List.of(FindingWords.found(finding))));
-            case "F14" -> Optional.of(new Headline("The files of " + scene.nodeName() + (finding.severity() == Severity.NOTE
-                ? " may lack" : " lack") + " part of its metadata log.",
-                List.of(FindingWords.found(finding))));
+            case "F14" -> Optional.of(new Headline("Part of the metadata log of " + scene.nodeName()
+                + (finding.severity() == Severity.NOTE ? " may be" : " is")
+                + " missing, either on its disk or only in your copy.", List.of(FindingWords.found(finding))));
             default -> Optional.ofNullable(HEADLINES.get(finding.ruleId()))
                 .map(words -> new Headline(words.formatted(scene.nodeName()), seeThere));
         };

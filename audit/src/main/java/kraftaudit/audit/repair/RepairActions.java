@@ -21,7 +21,8 @@ import kraftaudit.replay.state.Entity;
 
 /** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
 public final class RepairActions {
-    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. ";
+    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. If messages have to be saved first, that "
+        + "audit will give you the steps. ";
 
     private final Analysis analysis;
     private final RestartModel model;
@@ -63,8 +64,8 @@ public final class RepairActions {
             + "their offsets under the label SAVED. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, "
             + "you can resend any that are missing from Kafka.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " After saving, the script truncates any replica that has a gap in its offsets. The broker later fetches "
-                + "the missing part from the leader.";
+            text += " After saving, the script truncates any replica that has a gap in its offsets. After the restart, each "
+                + "truncated replica catches up from its leader.";
         }
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
@@ -186,8 +187,8 @@ public final class RepairActions {
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then collect that broker's "
-                + "files again, including server.properties, and repeat the audit. The new audit will see the empty replacement "
-                + "disk, and stop waiting for the old data."));
+                + "files again, including server.properties, and repeat the audit. The audit will then treat the old data as "
+                + "lost, and plan the restart without it."));
         }
     }
 }

@@ -254,7 +254,7 @@ final class LoggedTrouble {
             .filter(change -> change.entity().kind() == kraftaudit.replay.state.Kind.USER)
             .filter(change -> failed.utc().isPresent() && change.at().timestamp() <= failed.millis())
             .reduce((earlier, later) -> later).filter(change -> change.action() == kraftaudit.replay.state.Action.DELETED)
-            .map(change -> "The credential of user " + change.entity().name() + " had been removed at "
+            .map(change -> "The credential of the user named " + change.entity().name() + " had been removed at "
                 + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ").");
     }
 

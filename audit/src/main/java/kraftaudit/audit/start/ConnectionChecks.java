@@ -216,8 +216,8 @@ final class ConnectionChecks {
         Optional<Change> removal = analysis.journal().changes().stream().filter(change -> change.entity().kind() == Kind.USER)
             .filter(change -> !change.at().checkpoint() && mechanisms.stream().anyMatch(change::has))
             .reduce((earlier, later) -> later);
-        Optional<String> removed = removal.map(change -> "the credential of user " + change.entity().name() + " was removed at "
-            + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")");
+        Optional<String> removed = removal.map(change -> "the credential of the user named " + change.entity().name()
+            + " was removed at " + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")");
         String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
             + "=[password=...]. For that, connect to a listener that needs no SCRAM login, or add one temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");

@@ -91,7 +91,7 @@ final class IncidentStory {
         } else if (down.isEmpty() && clauses.size() == 1 && causes.wentOn().isEmpty()) {
             say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
         } else if (down.isEmpty() && hasTwoKnownCauses()) {
-            say("two things went wrong, starting " + beginning() + ": " + IncidentCauses.joined(clauses));
+            say("two things went wrong, starting " + beginning() + ": (1) " + clauses.get(0) + ", (2) " + clauses.get(1));
             say(IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();

@@ -67,8 +67,8 @@ class CutCopiesTest {
         delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot");
         deleteAll("node1", "*index");
         String audit = Ran.run("audit", folder.toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN The files of controller 1 may lack part of its metadata log. [F14] Why The log "
-            + "ends at offset 37, but "), audit);
+        assertTrue(audit.startsWith("UNCERTAIN Part of the metadata log of controller 1 may be missing, either on its disk or "
+            + "only in your copy. [F14] Why The log ends at offset 37, but "), audit);
         assertTrue(audit.contains("committed the last 25 metadata records. On at least one node, the end of the metadata log is "
             + "missing"),
             audit);

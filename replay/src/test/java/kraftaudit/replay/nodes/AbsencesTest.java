@@ -232,7 +232,8 @@ class AbsencesTest {
         STOPPED       | 11 99 signal; 11 101 stopped; 11 105 start
         DISK_RESTORED | 11 99 signal; 11 101 stopped; 11 105 start; 11 106 unclean
         STOPPED       | 11 90 offline; 11 99 signal; 11 101 stopped; 11 105 start; 11 106 unclean
-        STOPPED       | 11 99 signal; 11 105 start; 11 106 unclean
+        STOPPED       | 11 99 signal; 11 105 start
+        KILLED        | 11 99 signal; 11 105 start; 11 106 unclean
         KILLED        | 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 damaged
         POWER_LOSS    | 11 92 fetch; 11 105 start; 11 106 unclean; 11 107 damaged; 11 107 damaged; 11 108 damaged
         POWER_LOSS    | 11 92 fetch; 12 100 tookOver; 11 105 start; 11 106 unclean; 11 107 short
