@@ -71,8 +71,8 @@ final class ClusterFacts {
             open.add("The quorum was not running when you copied the files. Repeat the audit once it is running again.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
-            open.add("The files do not show whether Kafka is still running. To find out, gather the files with `kraft-audit "
-                + "collect`.");
+            open.add("The files do not show whether Kafka is still running. Copy them again with `kraft-audit collect`, which "
+                + "also checks for a running process.");
         }
         Nodes nodes = Nodes.of(analysis);
         List<Integer> stopped = nodes.shutDown().stream()

@@ -21,8 +21,8 @@ import kraftaudit.replay.state.Entity;
 
 /** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
 public final class RepairActions {
-    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. If messages have to be saved first, that "
-        + "audit will give you the steps. ";
+    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. If a start would discard messages, the "
+        + "new audit will show how to save them. ";
 
     private final Analysis analysis;
     private final RestartModel model;

@@ -149,8 +149,8 @@ final class CrashChecks {
         if (saved.isEmpty()) {
             return diagnosis;
         }
-        return diagnosis.because("In " + Names.count(partitions(saved).size(), "partition") + ", no single replica has every "
-            + "message. The following messages have to be saved before Kafka discards them: "
+        return diagnosis.because("In " + Names.count(partitions(saved).size(), "partition") + ", the replicas hold different "
+            + "messages. The following messages have to be saved before Kafka discards them: "
             + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }

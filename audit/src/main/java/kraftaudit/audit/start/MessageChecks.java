@@ -99,9 +99,9 @@ final class MessageChecks {
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
             "it would lead " + BrokerRows.names(alone) + " with an empty log, and no other copy of the messages was found",
-            Action.of(Type.CHECK, "Look for the missing partition folders on all of its disks and on the other replicas. Repeat "
-                + "the audit with any that you find. Continue only if the folders are gone for good. Once the broker has "
-                + "started, it is too late to restore a folder."));
+            Action.of(Type.CHECK, "Some partition folders are missing. Look for them on each of this broker's disks, and then "
+                + "on the other brokers. Repeat the audit with any that you find. Continue only if the folders are gone for "
+                + "good. Once the broker has started, it is too late to restore a folder."));
     }
 
     private boolean hasLostDirectory(Replica replica) {

@@ -13,8 +13,8 @@ import kraftaudit.replay.state.Origin;
 
 /** An incident as a headline, followed by the sentences that say when and why. */
 final class IncidentStory {
-    static final String UNPROVEN = "The evidence for this outage comes from the newest metadata records, which may not have "
-        + "been committed.";
+    static final String UNPROVEN = "The metadata records of this outage may not have been committed, so Kafka's tools may not "
+        + "show it.";
     /** Nodes that fail together are missed within this time. */
     private static final long TOGETHER_MS = 3_000;
     private static final String STILL_DOWN = " still down at the end of the log";

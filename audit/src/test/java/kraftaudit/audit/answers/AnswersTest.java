@@ -71,8 +71,8 @@ class AnswersTest {
         Answers answers = answers("night-of-trouble");
         assertEquals("Brokers 11, 12 and 13 are down, and 21 partitions are offline.", answers.headline());
         assertEquals("Brokers 11 and 12 were shut down, and broker 13 stopped sending heartbeats. The outage began at "
-            + "2026-12-17 09:12:18Z, and was still going on at the end of the log. The evidence for this outage comes from the "
-            + "newest metadata records, which may not have been committed.",
+            + "2026-12-17 09:12:18Z, and was still going on at the end of the log. The metadata records of this outage may not "
+            + "have been committed, so Kafka's tools may not show it.",
             answers.triage().diagnoses().get(0).why().get(0));
         assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());
