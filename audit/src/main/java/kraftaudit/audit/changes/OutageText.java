@@ -45,7 +45,7 @@ public final class OutageText implements Consumer<Outage> {
         Fate fate = new Fate(outage.problem(), second(outage.from()), outage.to().map(OutageText::second), outage.cut(),
             outage.begun(), outage.ended());
         partitions.computeIfAbsent(fate, any -> new ArrayList<>()).add(outage.partition());
-        outage.to().ifPresent(to -> longest.merge(fate, to.timestamp() - outage.from().timestamp(), Math::max));
+        longest.merge(fate, outage.milliseconds().orElse(0), Math::max);
     }
 
     /** Partitions that recover within a second have one fate. */
@@ -68,7 +68,7 @@ public final class OutageText implements Consumer<Outage> {
             List<String> names = fate.getValue().stream().sorted(BY_NUMBER).toList();
             String times = time(what.from()) + what.to()
                 .map(to -> " to " + time(to)
-                + (what.cut() ? " or later" : " (" + Times.lasted(Math.max(0, longest.get(what))) + ")"))
+                + (what.cut() ? " or later" : " (" + Times.lasted(longest.get(what)) + ")"))
                 .orElse(", and still at the end");
             page.blank().line(2, 4, times + ": " + English.count(names.size(), "partition") + " with "
                 + what.problem().words() + ": "

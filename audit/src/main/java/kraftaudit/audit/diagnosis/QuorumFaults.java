@@ -67,9 +67,9 @@ final class QuorumFaults {
         String summary = ofClusterId ? CHECK_FAILS + "the cluster id was recorded late, at metadata offset " + corrected
             + " instead of " + scene.place() + "."
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
-        return Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary).about(scene.concerned())
-            .at(finding.where().timestamp().orElse(-1)).because(scene.evidence())
-            .because(ofClusterId ? proviso(scene) : List.of()).needs(ofClusterId ? List.of(checkBuild(scene)) : List.of());
+        Assessment over = Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary)
+            .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(scene.evidence());
+        return ofClusterId ? over.because(proviso(scene)).needs(checkBuild(scene)) : over;
     }
 
     private static Assessment observerIsAhead(Scene scene) {

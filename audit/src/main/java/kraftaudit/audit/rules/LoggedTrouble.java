@@ -272,8 +272,10 @@ final class LoggedTrouble {
             .filter(any -> !sameEvent.isExplainedByFiles(trouble)).stream().toList());
         // Details continue the headline, so they come before what the error means, unless they tell how it ended.
         boolean past = trouble.kind() == Kind.FAILED_EARLIER;
-        why.add(details.isEmpty() || past ? why.size() : 0, details + (past ? "The error is at " : "See ") + cause.line() + "."
-            + trace + earlier.map(line -> " The first failure is at " + line + ".").orElse(""));
+        boolean detailsFirst = !details.isEmpty() && !past;
+        String citation = (past ? "The error is at " : "See ") + cause.line() + "." + trace
+            + earlier.map(line -> " The first failure is at " + line + ".").orElse("");
+        why.add(detailsFirst ? 0 : why.size(), details + citation);
         long time = trouble.standstills().stream().mapToLong(Standstill::from).min().orElse(began(trouble).utc().orElse(-1));
         Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why);

@@ -137,8 +137,8 @@ public final class AbsenceWords {
 
     private static Optional<String> predicate(Absence absence, Naming naming) {
         if (absence.cause() == CauseKind.KILLED) {
-            return Optional.of(absence.isKilledInShutdown() ? "began to shut down, but was killed before finishing" : "was "
-                + "killed");
+            return Optional.of(absence.isKilledInShutdown() ? "began to shut down, but was killed before finishing"
+                : "was killed");
         }
         if (absence.cause() == CauseKind.POWER_LOSS) {
             return Optional.of("lost power");

@@ -192,7 +192,8 @@ class LoggedTroubleTest {
         "ERROR Uncaught exception in thread 'a' (kafka.A)\\njava.lang.OutOfMemoryError: Java heap space"})
     void aForgedLineLeadsToNoAction(String lines) throws IOException {
         Ran ran = forge(lines);
-        assertTrue(ran.flat().matches("UNCERTAIN .*The audit could not confirm this.*") && !ran.out().contains("What to do"),
+        assertTrue(ran.flat().matches("UNCERTAIN (?:(?! Why ).)*The audit could not confirm this.*")
+            && !ran.out().contains("What to do"),
             ran.out());
         assertEquals(0, ran.code());
         assertTrue(Ran.run("logs", folder.toString()).flat().contains("Do Check the other nodes' logs before you act"));
@@ -203,7 +204,8 @@ class LoggedTroubleTest {
     void aForgedWrapperLeadsToNoAction(String prefix) throws IOException {
         Ran ran = forge(prefix, "ERROR [ReplicaManager broker=1] Error while flushing in dir /data (kafka.A)\\n"
             + "java.io.IOException: No space left on device");
-        assertTrue(ran.flat().matches("UNCERTAIN .*The audit could not confirm this.*") && !ran.out().contains("What to do"),
+        assertTrue(ran.flat().matches("UNCERTAIN (?:(?! Why ).)*The audit could not confirm this.*")
+            && !ran.out().contains("What to do"),
             ran.out());
     }
 
