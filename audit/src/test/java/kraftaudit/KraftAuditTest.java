@@ -60,7 +60,7 @@ class KraftAuditTest {
     @Test
     void whatHappened() throws Exception {
         try (KraftAudit capture = KraftAudit.read(Samples.folder("lost-voter-change"))) {
-            assertTrue(capture.answers().headline().startsWith("The request to add controller 4 to the voters"),
+            assertTrue(capture.answers().headline().startsWith("The change that added controller 4 as a voter"),
                 capture.answers().headline());
             ClusterAnswers cluster = capture.answers().clusters().get(0);
             assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());

@@ -22,10 +22,10 @@ public final class Lookalikes {
 
     /** Under which numbers the ClusterIdRecord was found, as a clause; empty if they are those that were assumed. */
     public static Optional<String> found(Profile profile) {
-        return Profiles.replacedBy(profile).map(assumed -> "found in a different format than expected, which is allowed while "
-            + "KIP-1262 is a draft. This build of Kafka uses record type " + profile.apiKey() + " (expected: "
-            + assumed.apiKey() + ") and metadata.version level " + profile.firstLevel() + " (expected: " + assumed.firstLevel()
-            + "). To make future audits expect this format, add --profile " + Profiles.numbers(profile));
+        return Profiles.replacedBy(profile).map(assumed -> "written by a Kafka build that uses its own numbers: record type "
+            + profile.apiKey() + " (expected " + assumed.apiKey() + ") and feature level " + profile.firstLevel()
+            + " (expected " + assumed.firstLevel() + "). That is harmless, because KIP-1262 is still a draft. To make future "
+            + "audits expect these numbers, add --profile " + Profiles.numbers(profile));
     }
 
     private static String others(Profile profile) {

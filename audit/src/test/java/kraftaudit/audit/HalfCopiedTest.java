@@ -131,8 +131,8 @@ class HalfCopiedTest {
             cut(node, 4700);
             delete(node, "{*.snapshot,*index,leader-epoch-checkpoint}");
         }
-        assertTrue(run(0, "audit", folder).matches("UNCERTAIN Part of the metadata log of .* may be missing, either on its disk "
-            + "or only in your copy\\. Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
+        assertTrue(run(0, "audit", folder).matches("UNCERTAIN Part of the metadata log of .* may be missing from the files that "
+            + "you copied\\. Controller 2 has a similar problem\\..* Why The log ends at offset .*"));
     }
 
     @Test
@@ -272,7 +272,7 @@ class HalfCopiedTest {
         copy("lost-voter-change", "node1");
         tar("node2");
         tar("node3");
-        assertTrue(run(0, "audit", folder).startsWith("LOST The request to add controller 4 to the voters was lost"));
+        assertTrue(run(0, "audit", folder).startsWith("LOST The change that added controller 4 as a voter was lost"));
     }
 
     @Test

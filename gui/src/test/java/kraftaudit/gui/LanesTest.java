@@ -173,7 +173,7 @@ class LanesTest extends LostVoterChange {
         opened.run(() -> item(filter, "lost").setSelected(false));
         assertTrue(opened.get(() -> model().timeline().get().lanes().stream().flatMap(l -> l.items().stream())
             .noneMatch(i -> i.kind() == Kind.NOTE || i.status().filter(s -> s == Status.LOST).isPresent())));
-        assertTrue(entries().contains("add controller 4 to the voters was lost"), "no filter hides a diagnosis");
+        assertTrue(entries().contains("added controller 4 as a voter was lost"), "no filter hides a diagnosis");
         assertTrue(entries().contains("offset=43") && entries().contains("offset=46"), entries());
         opened.run(() -> item(filter, "node 2").setSelected(false));
         assertFalse(lines().contains("voter 2"));

@@ -48,7 +48,7 @@ class WindowTest extends LostVoterChange {
             .lead() + "\n"),
             opened.words("verdict"));
         assertTrue(findings.contains("3 diagnoses, the most urgent first\n"), findings);
-        assertTrue(opened.words("verdict").contains("The request to add controller 4 to the voters was lost"));
+        assertTrue(opened.words("verdict").contains("The change that added controller 4 as a voter was lost"));
         opened.shows("summary", "What to do\nThis plan covers every diagnosis.\n1.\nIf you still want that voter change");
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);

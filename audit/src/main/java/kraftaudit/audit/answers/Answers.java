@@ -68,8 +68,9 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
                 answers.lastChange()));
         }
         Triage triage = Diagnoser.of(report, doubts::get);
+        List<Reformatted> reformatted = Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList());
         for (int i = 0; i < clusters.size(); i++) {
-            clusters.set(i, clusters.get(i).under(triage, report.clusters().get(i), recoveries.get(i)));
+            clusters.set(i, clusters.get(i).under(triage, report.clusters().get(i), recoveries.get(i), reformatted));
         }
         List<Transition> told = clusters.stream().flatMap(cluster -> cluster.lastChange().change().stream())
             .filter(change -> change.status() != Status.PROVEN).toList();

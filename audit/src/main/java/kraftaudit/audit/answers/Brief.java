@@ -6,21 +6,22 @@ import java.util.Optional;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.English;
-import kraftaudit.audit.Lookalikes;
+import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
 
 /** The rows that the first screen has for a cluster. Offsets, and the ways to prove more, are left to the full answers. */
-record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Triage triage) {
+record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Triage triage, List<Reformatted> reformatted) {
 
     List<Answer> rows() {
         List<Answer> rows = new ArrayList<>(List.of(voters(), answers.kip1262().brief(history())));
-        Lookalikes.found(report.analysis().profile()).map(numbers -> "The cluster id record was " + numbers + ".")
-            .ifPresent(numbers -> rows.add(new NodeAnswer(answers.kip1262().asCheck().question(), numbers, "")));
+        otherFormat().ifPresent(words -> rows.add(new NodeAnswer(answers.kip1262().asCheck().question(), words, "")));
+        oldOrNew().ifPresent(which -> rows.add(new NodeAnswer("Metadata log", which, "")));
         answers.overview().nodes().stream().skip(1).forEach(rows::add);
         if (recommendsSource()) {
             rows.add(new NodeAnswer(answers.recoverFrom().question(), source(), ""));
@@ -34,6 +35,22 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
 
     private CaptureHistory history() {
         return report.cluster();
+    }
+
+    private Optional<String> otherFormat() {
+        Profile profile = report.analysis().profile();
+        return Profiles.replacedBy(profile).map(assumed -> "KIP-1262 is still a draft, so Kafka builds differ in how they store "
+            + "the cluster id. The audit detected this build's format automatically (record type " + profile.apiKey() + ", "
+            + "feature level " + profile.firstLevel() + ").");
+    }
+
+    /** The histories before and after a new format have the same cluster id, and so the same heading. */
+    private Optional<String> oldOrNew() {
+        if (reformatted.stream().anyMatch(pair -> pair.anew() == history())) {
+            return Optional.of("This is the NEW log, which began when the quorum was reformatted.");
+        }
+        return reformatted.stream().filter(pair -> pair.old() == history()).findAny()
+            .map(pair -> "This is the OLD log, from before the quorum was reformatted.");
     }
 
     /** A single id would look like the number of voters. */
@@ -55,7 +72,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
             return "There is no metadata to recover from.";
         }
         if (history().copy(copy.get()).isEmpty()) {
-            return "the old metadata log, NOT the new one that was created when the quorum was reformatted";
+            return "the OLD log, not this one";
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";
@@ -79,13 +96,12 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
             .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
         if (!doubts.isEmpty() && StoppedAnswer.of(history()).isPresent()) {
-            doubts.add("If all nodes were stopped when you copied the files, repeat the audit with --stopped. That may settle "
-                + "it.");
+            doubts.add("If all nodes were stopped when you copied the files, repeat the audit with --stopped. The audit may "
+                + "then be able to prove that those records were committed.");
         }
         Undecided.unused(history()).ifPresent(why -> doubts.add("--high-watermark " + why + "."));
         if (cut) {
-            doubts.add("On at least one node, the end of the metadata log is missing, so the audit may not have seen the newest "
-                + "records.");
+            doubts.add("At least one copy of the metadata log is cut short, so the audit may have missed the newest records.");
         }
         signsOfMore().forEach(sign -> doubts.add("The quorum may have later records: " + sign + "."));
         if (!rules.isEmpty()) {

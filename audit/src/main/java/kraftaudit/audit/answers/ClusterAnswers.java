@@ -77,8 +77,8 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
     }
 
     /** With what depends on the diagnoses and the plan. */
-    ClusterAnswers under(Triage triage, ClusterReport report, Recovery recovery) {
-        List<Answer> brief = new Brief(this, report, recovery, triage).rows();
+    ClusterAnswers under(Triage triage, ClusterReport report, Recovery recovery, List<Reformatted> reformatted) {
+        List<Answer> brief = new Brief(this, report, recovery, triage, reformatted).rows();
         return new ClusterAnswers(clusterId, copies, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262,
             undecided, voters, findings, overview.under(triage.plan(), report.analysis(), brief));
     }

@@ -68,7 +68,7 @@ final class ClusterFacts {
         if (quorum.voters().isEmpty()) {
             open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
         } else if (quorum.hasNoLeader()) {
-            open.add("The quorum was not running when you copied the files. Repeat the audit once it is running again.");
+            open.add("The quorum was not running when you copied the files. The audit cannot tell what has happened since.");
         }
         if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
             open.add("The files do not show whether Kafka is still running. Copy them again with `kraft-audit collect`, which "
@@ -79,7 +79,7 @@ final class ClusterFacts {
             .filter(id -> nodes.brokers().contains(id) && !nodes.examined().contains(id)).toList();
         if (!stopped.isEmpty()) {
             open.add(IncidentWords.sentence(nodes.brief(stopped) + Names.verb(stopped.size(), "was", "were") + " shut down")
-                + " The audit needs the partition folders to tell whether a start is safe.");
+                + " The audit needs the partition folders to tell whether restarting is safe.");
         }
         if (end.orphans().isEmpty()) {
             open.add("The files do not list all brokers, so a replica may be on a broker that no longer exists.");

@@ -82,9 +82,9 @@ final class Doubts {
             .map(String::valueOf).collect(Collectors.joining(","));
         List<Action> copyOrRecover = List.of(
             Action.collect(missing),
-            Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, recover the quorum from these "
-                + "files. Otherwise skip this command. In either case, do not reformat a controller's metadata directory. An "
-                + "empty quorum knows no topics, so the brokers would rename their partition folders to *-stray.")
+            Action.of(Action.Type.CHECK, "If a majority of the controllers have lost their disks, plan a recovery of the quorum "
+                + "with this command. Never reformat a controller's metadata directory. A reformatted quorum has no record of "
+                + "any topic, so the brokers would rename their partition folders to *-stray.")
                 .tool("recover", "--voters " + voters + " --plan"));
         if (!recovery.present().isEmpty()) {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs files from a majority of the voters, but has no "

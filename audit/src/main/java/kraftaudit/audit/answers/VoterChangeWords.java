@@ -20,23 +20,22 @@ final class VoterChangeWords {
         if (change.change() instanceof Transition.Voters voters && !voters.fixed().isEmpty()) {
             return "turns the static quorum into a dynamic one";
         }
-        return LastChange.what(change, "updates the address or the supported versions of ",
+        return LastChange.what(change, "updates the details (address or kraft.version range) of ",
             ids -> Names.nodes("controller", ids));
     }
 
     static String lost(CaptureHistory history, Transition change) {
         Optional<Leader> next = history.main().flatMap(main -> Leader.after(history, main, change.appended().epoch()));
-        return subject(change) + " was lost, because "
-            + next.map(leader -> "controller " + leader.id() + " became leader").orElse("the quorum went on")
-            + " without having received that change.";
+        return subject(change) + " was lost: " + next.map(leader -> "it never reached the new leader, controller " + leader.id())
+            .orElse("the quorum went on without it") + ".";
     }
 
-    /** Such as {@code The request to add controller 4 to the voters}. */
     private static String subject(Transition change) {
         if (!change.onlyAdded().isEmpty()) {
-            return "The request to add " + Names.nodes("controller", change.onlyAdded()) + " to the voters";
+            return "The change that added " + Names.nodes("controller", change.onlyAdded())
+                + (change.onlyAdded().size() == 1 ? " as a voter" : " as voters");
         }
         return change.onlyRemoved().isEmpty() ? "A change of the voters"
-            : "The request to remove " + Names.nodes("controller", change.onlyRemoved()) + " from the voters";
+            : "The change that removed " + Names.nodes("controller", change.onlyRemoved()) + " from the voters";
     }
 }

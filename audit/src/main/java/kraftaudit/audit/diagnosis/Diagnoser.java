@@ -28,6 +28,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.health.Incident;
 
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {
@@ -57,7 +58,7 @@ public final class Diagnoser {
         boolean emergency = groups.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
-            .flatMap(group -> actions(group, emergency)).toList()));
+            .flatMap(group -> actions(group, emergency).map(action -> labelled(action, group, groups.get(0)))).toList()));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
         List<Examined> examined = report.clusters().stream()
@@ -66,10 +67,26 @@ public final class Diagnoser {
             List.copyOf(files), effects);
     }
 
-    /** While messages can still be saved, the follow-up of an incident that is over waits for the next audit. */
+    /** While messages can still be saved, the follow-up of an incident waits for the next audit. */
     private static Stream<Action> actions(Group group, boolean emergency) {
-        boolean canWait = emergency && group.lead().urgency() == Urgency.OVER && group.incident().isPresent();
+        Assessment lead = group.lead();
+        boolean isOver = lead.urgency() == Urgency.OVER && group.incident().isPresent();
+        boolean isOutage = lead.urgency() == Urgency.DOWN && lead.rootCause() instanceof Incident;
+        boolean canWait = emergency && (isOver || isOutage);
         return group.actions().stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP);
+    }
+
+    /** A reader takes every step for the remedy of the headline, unless the step says otherwise. */
+    private static Action labelled(Action action, Group group, Group headline) {
+        boolean isPrecaution = action.type() == Action.Type.FOLLOW_UP && !action.nodes().isEmpty() && !action.text().isEmpty()
+            && !group.lead().urgency().isPressing();
+        boolean alsoForHeadline = headline.actions().stream()
+            .anyMatch(own -> own.type() == action.type() && own.text().equals(action.text()));
+        if (!isPrecaution || alsoForHeadline) {
+            return action;
+        }
+        String text = "Separately, " + Character.toLowerCase(action.text().charAt(0)) + action.text().substring(1);
+        return new Action(action.type(), action.nodes(), text, action.commands(), action.tasks());
     }
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {

@@ -154,6 +154,10 @@ final class Group {
             .flatMap(one -> one.nodes().stream())
             .filter(node -> !lead.nodes().contains(node)).distinct().sorted().toList();
         boolean onlyByRule = rule.equals(Optional.of(lead.rootCause()));
+        if (!others.isEmpty() && alike.size() == 2 && lead.urgency() == Urgency.LOST && !onlyByRule) {
+            // A second loss is told in full, or it could be taken for one that the plan still prevents.
+            return " " + alike.get(1).assessment().summary();
+        }
         if (!others.isEmpty()) {
             boolean same = !onlyByRule
                 || alike.stream().flatMap(member -> member.finding().stream()).map(Finding::found).distinct().count() <= 1;
@@ -170,7 +174,7 @@ final class Group {
         return switch (urgency) {
             case ACT_NOW -> "the same goes for " + nodes;
             case DOWN, AT_RISK -> nodes + Names.verb(count, "has", "have") + " the same problem";
-            case LOST, OVER, UNCERTAIN -> "this also happened on " + nodes;
+            case LOST, OVER, UNCERTAIN -> nodes + " had a similar problem";
         };
     }
 }

@@ -249,7 +249,7 @@ final class QuorumFaults {
 
     private static List<String> proviso(Scene scene) {
         return scene.cluster().filter(report -> report.analysis().profile().tentative())
-            .map(any -> "This result is provisional, because KIP-1262 is still a draft.").stream().toList();
+            .map(any -> "The check is provisional, because KIP-1262 is still a draft.").stream().toList();
     }
 
     private static Fault checkFails(Scene scene, String what, String why, Action... steps) {
@@ -259,7 +259,7 @@ final class QuorumFaults {
     private static Action checkBuild(Scene scene) {
         return Action.of(Type.FOLLOW_UP, scene.voters(), "Check which build of Kafka is running. No release up to 4.4 writes "
             + "the cluster id record. A newer build may write it in a format that the audit does not recognise (see "
-            + "`kraft-audit explain profile`). If your build is meant to support KIP-1262 as proposed, report a bug.");
+            + "`kraft-audit explain profile`). If your build should write this record, report a bug to its maintainers.");
     }
 
     private static Fault ofClusterId(Scene scene) {
@@ -269,8 +269,8 @@ final class QuorumFaults {
             + "quorum.");
         return switch (scene.finding().ruleId()) {
             case "M10" -> checkFails(scene, "the metadata log has no cluster id record, but its metadata.version requires one.",
-                "The controller that set this metadata.version did not write a cluster id record with it. With unstable feature "
-                    + "versions enabled, Kafka 4.4 lets you set this metadata.version, but never writes the record.", build,
+                "One known cause is running Kafka 4.4 with unstable feature versions enabled. Kafka then accepts this "
+                    + "metadata.version, but does not write the cluster id record.", build,
                     keepId);
             case "M11" -> checkFails(scene, "metadata.version was raised " + scene.place() + " without a new cluster id record.",
                 "The level was lowered and raised again, and the controller took the earlier record to be enough.", build,

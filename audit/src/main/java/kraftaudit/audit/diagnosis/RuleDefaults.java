@@ -76,7 +76,7 @@ final class RuleDefaults {
                 + finding.subject() + ".", List.of(FindingWords.found(finding))));
             case "F14" -> Optional.of(new Headline("Part of the metadata log of " + scene.nodeName()
                 + (finding.severity() == Severity.NOTE ? " may be" : " is")
-                + " missing, either on its disk or only in your copy.", List.of(FindingWords.found(finding))));
+                + " missing from the files that you copied.", List.of(FindingWords.found(finding))));
             default -> Optional.ofNullable(HEADLINES.get(finding.ruleId()))
                 .map(words -> new Headline(words.formatted(scene.nodeName()), seeThere));
         };

@@ -141,8 +141,11 @@ public final class Sources {
         if (!excerpts.isEmpty()) {
             limits.add("folders that were not copied from " + nodes.brief(excerpts));
         }
-        return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", copies.stream().map(NodeCopy::id).toList(), limits,
-            nodes.brokers().isEmpty() ? "" : "the brokers' whole log directories");
+        List<Integer> here = copies.stream().map(NodeCopy::id).toList();
+        boolean nothingToAdd = nodes.brokers().isEmpty()
+            || limits.isEmpty() && nodes.brokers().stream().allMatch(id -> here.contains(id) || hasEmptyDisk(id));
+        return ofNodes(Source.PARTITION_FOLDERS, nodes.brokers(), "broker", here, limits,
+            nothingToAdd ? "" : "each broker's complete log directories");
     }
 
     /** Whether its settings name more directories than were copied, apart from one that may only hold the metadata log. */
@@ -168,13 +171,18 @@ public final class Sources {
         List<Integer> absent = all.stream().filter(id -> !here.contains(id)).toList();
         List<String> missing = new ArrayList<>(limits);
         if (!absent.isEmpty()) {
-            missing.add(source.words() + " of " + nodes.brief(absent));
+            boolean emptied = source == Source.PARTITION_FOLDERS && absent.stream().allMatch(this::hasEmptyDisk);
+            missing.add(source.words() + " of " + nodes.brief(absent) + (emptied ? " (there are none on the disk)" : ""));
         }
         boolean single = here.size() == 1 && absent.isEmpty();
         String whose = single ? "1 " + role : share(here.size(), here.size() + absent.size(), role);
         return new Examined(clusterId, source, missing.isEmpty() ? Extent.COMPLETE : Extent.PARTIAL, here,
             source.words() + " of " + whose,
             String.join("; ", missing), missing.isEmpty() ? "" : toAdd);
+    }
+
+    private boolean hasEmptyDisk(int broker) {
+        return analysis.replicas().node(broker).filter(BrokerCopy::blank).isPresent();
     }
 
     /** The sentence for a capture without a diagnosis. It names only what was examined in every cluster. */

@@ -96,9 +96,9 @@ final class StepWords {
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
                 : "Generate the repair script" + (who.isEmpty() || pods.isPresent() ? ""
-                    : ", and copy the folder `" + Script.FOLDER + "` to " + who)
-                + ". The script deletes nothing: it keeps old files in a backup folder, which you choose with the environment "
-                + "variable OLD. To preview a step, run the script with --dry-run.";
+                    : ", and copy the resulting folder `" + Script.FOLDER + "` to " + who)
+                + ". The script backs up everything that it replaces or removes. Set the environment variable OLD to the "
+                + "folder for these backups. To preview a step, run the script with --dry-run.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();

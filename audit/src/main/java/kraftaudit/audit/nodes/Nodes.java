@@ -2,6 +2,7 @@ package kraftaudit.audit.nodes;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,12 +100,13 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
 
     /**
      * Such as {@code brokers 11 and 12} or {@code controller 1 and broker 11}. If one of them has both roles, all are
-     * called nodes. None is left out.
+     * called nodes. Controllers come first, and none is left out.
      */
     public String name(List<Integer> ids) {
         Map<String, List<Integer>> byRole = ids.stream()
             .collect(Collectors.groupingBy(this::role, LinkedHashMap::new, Collectors.toList()));
         return byRole.containsKey(NODE) ? name(NODE, ids) : byRole.entrySet().stream()
+            .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
             .map(same -> name(same.getKey(), same.getValue())).collect(Collectors.joining(" and "));
     }
 

@@ -21,8 +21,7 @@ import kraftaudit.replay.state.Entity;
 
 /** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
 public final class RepairActions {
-    private static final String UNTIL_SAFE = "a new audit shows that a start is safe. If a start would discard messages, the "
-        + "new audit will show how to save them. ";
+    private static final String UNTIL_SAFE = "you have repeated the audit and it says that starting is safe. ";
 
     private final Analysis analysis;
     private final RestartModel model;
@@ -61,11 +60,11 @@ public final class RepairActions {
         }
         List<Integer> brokers = rescues.stream().map(Step::node).toList();
         String text = "Save the messages that Kafka would discard on startup. The file offsets.csv, next to the script, lists "
-            + "their offsets under the label SAVED. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, "
+            + "the offsets that this step will save. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, "
             + "you can resend any that are missing from Kafka.";
         if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " After saving, the script truncates any replica that has a gap in its offsets. After the restart, each "
-                + "truncated replica catches up from its leader.";
+            text += " After saving, the script truncates any replica that has a gap in its offsets. That replica later catches "
+                + "up from its leader.";
         }
         actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
         actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
@@ -76,9 +75,9 @@ public final class RepairActions {
         Attachment patch = tasks.patch(repair);
         List<Integer> controllers = repair.controllers();
         String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Make Kafka elect the most complete replicas as leaders. This affects "
-                + Names.count(repair.batch().elections().size(), "partition") + ". The script writes the change to the metadata "
-                + "log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1
+            : "Make Kafka elect the most complete replica as leader in "
+                + Names.count(repair.batch().elections().size(), "partition") + ". The script records this choice in the "
+                + "metadata log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1
                 ? "the affected topic." : "the affected topics.");
         actions.add(Action.keepDown(cluster.down()));
         actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
@@ -88,7 +87,7 @@ public final class RepairActions {
         actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
             controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)
                 .after(rescues.stream().filter(task -> task.done().orElseThrow().node() == id).toList())).toList()));
-        actions.add(Action.of(Type.START, cluster.down(), "The incomplete replicas then fetch their missing messages."));
+        actions.add(Action.of(Type.START, cluster.down(), "The incomplete replicas will fetch their missing messages."));
     }
 
     private void afterwards(Repair repair) {
@@ -105,6 +104,7 @@ public final class RepairActions {
             .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic()).distinct().toList();
         if (!topics.isEmpty()) {
             actions.add(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, allow unclean leader election again for "
+                + (topics.size() == 1 ? "topic " : "topics ")
                 + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. The command needs two environment "
                 + "variables: KAFKA (where Kafka is installed) and BROKER (a broker's host:port).")
                 .with(new Task(topics.stream().map(this::allowUncleanAgain).toList())));
@@ -123,11 +123,11 @@ public final class RepairActions {
         String who = hold.nodes().isEmpty() ? "the controllers" : names.apply(hold.nodes());
         switch (hold.obstacle()) {
             case LOGS_UNKNOWN -> {
-                keepStopped(hold, UNTIL_SAFE + "After a crash, Kafka may elect a replica that has lost messages.");
+                keepStopped(hold, UNTIL_SAFE + "If there was a crash, an incomplete replica could become leader.");
                 askForLogs(hold.nodes());
             }
-            case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka, because the repair changes the metadata log. Running brokers "
-                + "will keep serving their partitions in the meantime.");
+            case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka. A later step plans a repair that will edit the metadata log. "
+                + "Running brokers will keep serving their partitions in the meantime.");
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has a "
                 + "leader, a replica that lacks messages can be elected.");
             case NO_MAJORITY -> {
@@ -150,8 +150,8 @@ public final class RepairActions {
         keepStopped(hold, "the repair is done.");
         String stopped = Stream.concat(cluster.down().stream(), hold.nodes().stream()).distinct().sorted().map(String::valueOf)
             .collect(Collectors.joining(","));
-        actions.add(Action.of(Type.CHECK, "Copy the files of all nodes again, and run this command on the new files to get the "
-            + "repair plan.")
+        actions.add(Action.of(Type.CHECK, "Copy the files of all nodes again. Then run this command on the new copies (change "
+            + "the path) to get the repair plan.")
             .tool("plan", "--stopped=" + stopped));
     }
 
@@ -181,14 +181,15 @@ public final class RepairActions {
             .filter(node -> node.node().disks().stream().anyMatch(disk -> disk.contents().listed())).isPresent()));
         if (!listed.get(true).isEmpty()) {
             actions.add(Action.of(Type.CHECK, listed.get(true), "Collect the files again with this command, which verifies "
-                + "where each log ends. Your archives record only file sizes, which are not reliable after a crash.")
+                + "where each log ends. The files that you collected give only the size of each segment. After a crash, the "
+                + "size does not show where the valid data ends.")
                 .run(Action.COLLECT));
         }
         if (!listed.get(false).isEmpty()) {
             actions.add(Action.collect(listed.get(false)));
             actions.add(Action.of(Type.CHECK, "If a broker's disk is gone for good, replace it. Then collect that broker's "
-                + "files again, including server.properties, and repeat the audit. The audit will then treat the old data as "
-                + "lost, and plan the restart without it."));
+                + "files again, including server.properties, and repeat the audit. The audit will then plan a restart without "
+                + "the lost disk's data."));
         }
     }
 }

@@ -78,7 +78,8 @@ public final class TriageText {
     private static void plan(Page page, Triage triage, String paths) {
         if (triage.plan().isEmpty()) {
             if (triage.urgency().equals(Optional.of(Urgency.OVER))) {
-                page.blank().line(0, 2, "No action is needed.");
+                boolean allOver = triage.diagnoses().stream().allMatch(one -> one.urgency() == Urgency.OVER);
+                page.blank().line(0, 2, allOver ? "No action is needed." : "No action is needed for this incident.");
             }
             return;
         }

@@ -18,7 +18,7 @@ final class AbsenceSteps {
         if (absence.cause() != CauseKind.FROZEN || absence.isCausedByLeader()) {
             return List.of(check);
         }
-        return List.of(check, Action.of(Action.Type.CHECK, ids, "If Kafka stays frozen, kill it. Before you start it again, "
+        return List.of(check, Action.of(Action.Type.CHECK, ids, "If Kafka stays frozen, kill it. Before you restart this node, "
             + "collect the files once more and repeat the audit."));
     }
 
@@ -29,18 +29,5 @@ final class AbsenceSteps {
 
     static Action afterwards(Absence absence) {
         return Action.of(Action.Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
-    }
-
-    /** For a node that is back. The step names the event, because the headline may be about another one. */
-    static Action precaution(CauseKind cause, List<Integer> ids) {
-        return Action.of(Action.Type.FOLLOW_UP, ids, switch (cause) {
-            case KILLED -> "Kafka was killed earlier. Check whether the kernel's OOM killer, a liveness probe, a stop timeout "
-                + "or a reboot caused that.";
-            case POWER_LOSS -> "There are signs of a past power loss. Find out why the machine went down.";
-            case FROZEN -> "Kafka froze earlier. Check the host, the garbage collector and the disk for long pauses.";
-            case CUT_OFF -> "Kafka was cut off from the other nodes earlier. Check the network in both directions.";
-            case DISK_FULL -> "The disk filled up earlier. Check how much space is free now.";
-            default -> AbsenceWords.advice(cause);
-        });
     }
 }

@@ -121,10 +121,10 @@ final class CheckpointStates {
             .because(CheckpointWords.sentences(wrong))
             .because("A restart does not help, because Kafka loads the same checkpoint again.")
             .needs(Stream.of("Stop Kafka on " + node + ", and back up its __cluster_metadata-0 folder.",
-                "Move the *.checkpoint files of " + node + " out of its log directory, except the one whose name begins with "
-                    + "20 zeros.",
+                "In that folder, keep 00000000000000000000-0000000000.checkpoint if it exists. Move all other *.checkpoint "
+                    + "files out of the log directory.",
                 "Copy " + source + " into the __cluster_metadata-0 folder of " + node + ".",
-                "Start Kafka on " + node + " again. Repeat these steps on every broker that has the same wrong metadata.")
+                "Start Kafka on " + node + " again. If a broker has the same wrong metadata, repeat these steps there.")
                 .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList());
     }
 

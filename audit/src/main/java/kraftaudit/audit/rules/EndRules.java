@@ -153,7 +153,8 @@ final class EndRules {
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, node.blame().kind()), IncidentWords.sentence(found)).about(ids)
-                .blaming(node.blame()).at(time).because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
+                .blaming(node.blame()).at(time).because("While a node is down, the cluster has less redundancy.")
+                .because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
     }
 
     /** Whether the metadata log, {@code collect} or the user says that a node did not end together with all others. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -177,8 +176,6 @@ final class IncidentAssessments {
 
     private List<String> why() {
         List<String> why = new ArrayList<>();
-        byTopic("Offline partitions", incident.offline(), Episode.Type.OFFLINE).ifPresent(why::add);
-        byTopic("Partitions below min ISR", incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR).ifPresent(why::add);
         Set<Origin> harmful = incident.episodes().stream().filter(Episode::isOutage).map(outage -> outage.trigger().at())
             .collect(Collectors.toSet());
         incident.absences().stream().sorted(Comparator.comparing((Absence absence) -> !absence.lasts())
@@ -186,11 +183,11 @@ final class IncidentAssessments {
             .flatMap(absence -> AbsenceWords.evidence(absence, this::name).stream()).findFirst().ifPresent(why::add);
         incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
             .flatMap(node -> AbsenceWords.disk(node, this::name).stream()).distinct().forEach(why::add);
+        why.addAll(partitionsByTopic());
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();
         if (!dated && incident.episodes().stream().anyMatch(episode -> episode.trigger().type() == Cause.Type.FENCED)) {
-            why.add("Kafka waits for a timeout (9 s by default) before it fences a silent broker, so the trouble began earlier "
-                + "than the log shows.");
+            why.add("Kafka notices missing heartbeats only after a timeout (9 s by default).");
         }
         if (!incident.lasts() && !incident.offline().isEmpty()) {
             why.add(IncidentWords.backOnline(incident, this::name));
@@ -209,10 +206,23 @@ final class IncidentAssessments {
         return ofAll ? "all brokers" : change.entity().name();
     }
 
+    /** If the worst outage has a single partition, the story has already named it. */
+    private List<String> partitionsByTopic() {
+        Reach offline = present(incident.offline(), Episode.Type.OFFLINE);
+        Reach below = present(incident.belowMinIsr(), Episode.Type.BELOW_MIN_ISR);
+        List<String> sentences = new ArrayList<>();
+        if (offline.partitions() > 1) {
+            sentences.add("Offline partitions by topic: " + Names.byTopic(offline, 3) + ".");
+        }
+        if (below.partitions() > (offline.isEmpty() ? 1 : 0)) {
+            sentences.add("Partitions below min ISR by topic: " + Names.byTopic(below, 3) + ".");
+        }
+        return sentences;
+    }
+
     /** While an outage lasts, the partitions that are back do not count. */
-    private Optional<String> byTopic(String which, Reach all, Episode.Type type) {
-        Reach reach = incident.outageLasts() ? Reach.of(lasting(type), incident.until()) : all;
-        return reach.isEmpty() ? Optional.empty() : Optional.of(which + " by topic: " + Names.byTopic(reach, 3) + ".");
+    private Reach present(Reach all, Episode.Type type) {
+        return incident.outageLasts() ? Reach.of(lasting(type), incident.until()) : all;
     }
 
     /** Whether it changes a setting of the brokers, or of a topic that the incident reached. */
@@ -236,12 +246,12 @@ final class IncidentAssessments {
             .toList();
         List<Integer> stopped = needed.stream().filter(node -> !running.contains(node)).toList();
         add(actions, Type.START, stopped, lasting(Episode.Type.OFFLINE).isEmpty() ? ""
-            : "Kafka then elects leaders for the offline partitions by itself, so do not force an unclean election.");
+            : "Kafka then elects a leader for each offline partition by itself, so do not force an unclean election.");
         List<Integer> withoutDirectory = incident.episodes().stream()
             .filter(episode -> episode.lasts() && episode.trigger().type() == Cause.Type.DIRECTORY_FAILED)
             .map(episode -> episode.trigger().node()).toList();
-        add(actions, Type.CHECK, withoutDirectory, "Make the failed log directory usable again, and keep its data. Its path "
-            + "must be listed in log.dirs.");
+        add(actions, Type.CHECK, withoutDirectory, "Repair the failed log directory without deleting its data. If you move it, "
+            + "update log.dirs.");
         add(actions, Type.RESTART, withoutDirectory.stream()
             .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList(),
             "Restart Kafka, so that it uses that log directory again.");
@@ -279,7 +289,7 @@ final class IncidentAssessments {
             .filter(absence -> absence.isUnheard() || CAN_RECUR.contains(absence.cause()))
             .filter(absence -> Histories.of(analysis).node(absence.node()).unstated()
                 .filter(present -> present.cause() == absence.cause()).isEmpty())
-            .map(absence -> AbsenceSteps.precaution(absence.cause(), List.of(absence.culprit()))).toList();
+            .map(AbsenceSteps::afterwards).toList();
     }
 
     /** @param away the absences that last */

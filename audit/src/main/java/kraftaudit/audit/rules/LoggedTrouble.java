@@ -167,7 +167,7 @@ final class LoggedTrouble {
         return trouble.node().nodeId().stream().anyMatch(id -> nodes.liveness(id) == Liveness.RUNNING);
     }
 
-    /** Whether other files bear out a line. Another node's log is enough only for trouble that is over, and so needs no step. */
+    /** Whether something bears out a line. A like line that cannot be forged is enough only for trouble that is over. */
     private boolean isConfirmed(LogTrouble trouble) {
         boolean endedElsewhereToo = trouble.ended().isPresent() && troubles.stream().anyMatch(other -> !other.mayBeForged()
             && other.ended().equals(trouble.ended())
@@ -217,6 +217,10 @@ final class LoggedTrouble {
         Assessment assessment = stated(trouble, urgency, new Assessment.Joined(roots)).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
         if (!sameEvent.isExplainedByFiles(trouble)) {
             assessment = assessment.blaming(blame(trouble));
+        }
+        if (!shared.isEmpty() && cause(trouble).is("STOOD_STILL") && !isLoneStandstill(trouble)) {
+            // The incident tells the freeze, and cites the same line.
+            assessment = assessment.as(Role.DETAIL);
         }
         if (trouble.kind() == Kind.TAILS_CUT) {
             return assessment.affecting(trouble.events().stream().flatMap(event -> event.field(Field.PARTITION).stream())
@@ -270,9 +274,9 @@ final class LoggedTrouble {
             .filter(first -> !first.kind().equals(cause.kind())).map(LogEvent::line);
         List<String> why = new ArrayList<>(cause.known().map(KnownMessage::means).filter(text -> !text.isEmpty())
             .filter(any -> !sameEvent.isExplainedByFiles(trouble)).stream().toList());
-        // Details continue the headline, so they come before what the error means, unless they tell how it ended.
+        // Details continue the headline, so they come before what the error means, unless they tell of later starts.
         boolean past = trouble.kind() == Kind.FAILED_EARLIER;
-        boolean detailsFirst = !details.isEmpty() && !past;
+        boolean detailsFirst = !details.isEmpty() && trouble.endings().isEmpty();
         String citation = (past ? "The error is at " : "See ") + cause.line() + "." + trace
             + earlier.map(line -> " The first failure is at " + line + ".").orElse("");
         why.add(detailsFirst ? 0 : why.size(), details + citation);

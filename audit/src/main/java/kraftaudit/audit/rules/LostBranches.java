@@ -126,8 +126,8 @@ final class LostBranches {
             .needs(Action.of(Action.Type.CHECK, controllers, "If Kafka has run since you copied these files, copy the log "
                 + "directory again and repeat the audit."))
             .needs(Action.of(Action.Type.CHECK, "See what each side has committed.").tool("compare", ""))
-            .needs(choose(analysis, branch, "Choose which side to keep. The first command keeps " + split.main().name()
-                + ", and the second keeps " + split.other().name() + "."));
+            .needs(choose(analysis, branch, "Choose one side. To keep the metadata of " + split.main().name() + ", use the "
+                + "first command. To keep the metadata of " + split.other().name() + ", use the second."));
     }
 
     private static String howItWon(MinorityLeader leader) {

@@ -81,7 +81,7 @@ final class RepeatedTrouble {
         }
         return assessment.saying(assessment.summary() + " The files do not show whether the other nodes can reach "
             + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
-            .because("A firewall may still be blocking its incoming connections, even if the node looks healthy.");
+            .because("The node can look healthy even while a firewall blocks connections to it.");
     }
 
     private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {
@@ -102,7 +102,7 @@ final class RepeatedTrouble {
         Assessment assessment = Assessment.of(urgency, rootCause, English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
             .because(once ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
-            .needs(times == 1 ? List.of() : List.of(AbsenceSteps.precaution(pattern.cause(), blame.nodes())));
+            .needs(times == 1 ? List.of() : absences.stream().map(AbsenceSteps::afterwards).distinct().toList());
         if (pattern.nodes().isEmpty()) {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");
@@ -113,7 +113,7 @@ final class RepeatedTrouble {
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
         return nodes.name(List.of(absence.node())) + " " + verb(pattern) + length + " at " + TimeWords.second(absence.from())
-            + " while it led the quorum.";
+            + " while leading the quorum.";
     }
 
     private static String verb(Pattern pattern) {
@@ -121,8 +121,8 @@ final class RepeatedTrouble {
         return switch (pattern.cause()) {
             case KILLED -> was + " killed";
             case FROZEN -> "froze";
-            case CUT_OFF -> was + " cut off";
-            case SLOW_NETWORK -> "got no timely answers from the active controller";
+            case CUT_OFF -> was + " cut off from the other nodes";
+            case SLOW_NETWORK -> "had timeouts on requests to the active controller";
             case OUT_OF_MEMORY -> "ran out of memory";
             default -> "froze or " + was + " cut off";
         };
@@ -136,7 +136,7 @@ final class RepeatedTrouble {
         String shortest = TimeWords.lasted(known[0]);
         String longest = TimeWords.lasted(known[known.length - 1]);
         if (!shortest.equals(longest)) {
-            return ", each time for between " + shortest + " and " + longest;
+            return ", for up to " + longest + " at a time";
         }
         return ", for " + longest + (known.length > 1 ? " each" : "");
     }
@@ -148,7 +148,7 @@ final class RepeatedTrouble {
         for (Absence absence : absences.subList(0, Math.min(LISTED, absences.size()))) {
             String time = items.isEmpty() ? TimeWords.second(first) : TimeWords.second(absence.from(), first);
             items.add((ofOneNode ? "" : "to " + nodes.name(List.of(absence.node())) + " ")
-                + "at " + time + (absence.isMissedLate() ? " (or earlier)" : ""));
+                + (ofOneNode && !items.isEmpty() ? "again " : "") + (absence.isMissedLate() ? "no later than " : "at ") + time);
         }
         if (absences.size() > LISTED) {
             items.add(Names.count(absences.size() - (long) LISTED, "more time"));

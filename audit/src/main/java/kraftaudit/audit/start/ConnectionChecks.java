@@ -217,9 +217,9 @@ final class ConnectionChecks {
             .filter(change -> !change.at().checkpoint() && mechanisms.stream().anyMatch(change::has))
             .reduce((earlier, later) -> later);
         Optional<String> removed = removal.map(change -> "the credential of the user named " + change.entity().name()
-            + " was removed at " + TimeWords.second(change.at().timestamp()) + " (offset " + change.at().offset() + ")");
+            + " was removed at " + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ")");
         String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
-            + "=[password=...]. For that, connect to a listener that needs no SCRAM login, or add one temporarily."
+            + "=[password=...]. For that, connect to a listener that needs no SCRAM login, or add such a listener temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
         List<String> later = removed.stream().map(IncidentWords::sentence)
             .map(sentence -> sentence + " Connections that were already open keep working until they are closed.").toList();

@@ -127,8 +127,8 @@ final class CrashChecks {
             order = "If " + nodes.name(down) + Names.verb(down.size(), "is down, do not start it", "are down, do not start them")
                 + " yet";
             condition = down.size() == 1 ? "This plan assumes that it is down. If it is running, skip the whole plan."
-                : "This plan assumes that they are all down. If they are all running, skip the whole plan. If only some are "
-                    + "down, repeat the audit and list the stopped nodes with --stopped=IDS.";
+                : "This plan assumes that they are all down. If they are all running, skip the plan. If "
+                    + "only some are down, repeat the audit and list the stopped nodes with --stopped=IDS.";
         }
         return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
@@ -139,7 +139,7 @@ final class CrashChecks {
         List<Loss> losses = Stream.concat(stakes.avoidable().stream(), stakes.unavoidable().stream()).toList();
         List<String> places = stakes.avoidable().stream().flatMap(loss -> served(loss, loss.leader()).stream())
             .map(Replica::place).distinct().toList();
-        Assessment diagnosis = doNotStart(losses, "a start can destroy acknowledged messages in "
+        Assessment diagnosis = doNotStart(losses, "starting Kafka can destroy acknowledged messages in "
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
             .because("Kafka may elect a leader that is missing messages. The other replicas would then truncate their logs to "
                 + "match it. For example, " + example() + ".");
@@ -149,9 +149,8 @@ final class CrashChecks {
         if (saved.isEmpty()) {
             return diagnosis;
         }
-        return diagnosis.because("In " + Names.count(partitions(saved).size(), "partition") + ", the replicas hold different "
-            + "messages. The following messages have to be saved before Kafka discards them: "
-            + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return diagnosis.because("Some replicas have also diverged, so Kafka would discard some of their messages. The repair "
+            + "saves a copy of those messages: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
             .because(OffsetWords.meaning(partitions(saved)));
     }
 
@@ -172,8 +171,9 @@ final class CrashChecks {
             boolean sure = crashed.stream().allMatch(id -> nodes.liveness(id).isKnownDown());
             String stopped = sure ? " stopped" : " may have stopped";
             causes.add(IncidentWords.sentence(nodes.name(crashed) + stopped + " at "
-                + TimeWords.second(analysis.last().timestamp()) + " without shutting down, as in a power loss")
-                + " Kafka does not flush every write to disk, so any replica may have lost its newest messages.");
+                + TimeWords.second(analysis.last().timestamp()) + " without a clean shutdown")
+                + " If the power failed, any replica may have lost its newest messages, because Kafka does not flush every "
+                + "write to disk.");
         }
         List<Integer> older = down.stream().filter(id -> nodes.liveness(id) == Liveness.OLDER_DISK).toList();
         if (!older.isEmpty()) {
@@ -203,8 +203,8 @@ final class CrashChecks {
         } else if (committedBeyond(worst) == 0) {
             return elected + ", although " + nodes.name(List.of(worst.broker())) + " has more messages";
         }
-        return elected + ". Its replica ends at offset " + leader.get().log().end() + ", but the high watermark had reached "
-            + served(worst, worst.broker()).orElseThrow().committedEnd();
+        return elected + ". Its replica ends at offset " + leader.get().log().end()
+            + ", but the high watermark had reached at least " + served(worst, worst.broker()).orElseThrow().committedEnd();
     }
 
     /** Where a broker that may have lost messages can lead, a log that was not examined gives no all-clear. */
@@ -215,10 +215,11 @@ final class CrashChecks {
         }
         List<Integer> unseen = losses.stream().map(Loss::broker).distinct().sorted().toList();
         List<Integer> leaders = losses.stream().map(Loss::leader).distinct().sorted().toList();
-        Assessment assessment = doNotStart(losses, "a start may lose messages in "
+        Assessment assessment = doNotStart(losses, "starting Kafka may lose messages in "
             + Names.count(partitions(losses).size(), "partition") + ".")
-            .because("Kafka may elect a leader that has lost messages. To rule that out, the audit needs the exact log end "
-                + "offsets of the partitions on " + nodes.name(unseen) + ".")
+            .because(IncidentWords.sentence(nodes.name(leaders) + " may have incomplete replicas, which Kafka could elect as "
+                + "partition leaders") + " To compare the replicas, the audit needs to know where the partition logs end on "
+                + nodes.name(unseen) + ".")
             .as(stakes.avoidable().isEmpty() ? Role.CAUSE : Role.DETAIL);
         return Optional.of(new Problem(RULE, Effect.ENDANGERS, leaders.get(0), Where.nowhere(),
             "it can become the leader of " + Names.partitions(partitions(losses).stream()) + ", and the copies do not show "
@@ -239,14 +240,14 @@ final class CrashChecks {
         if (partitions.isEmpty()) {
             return Optional.empty();
         }
-        String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, a start can destroy "
-            + "acknowledged messages in " + Names.count(partitions.size(), "partition");
+        String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, starting Kafka can "
+            + "destroy acknowledged messages in " + Names.count(partitions.size(), "partition");
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class,
             "The files do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
             .because("The replicas of a partition end at different offsets. That is normal for files that were copied from "
                 + "running nodes, and nothing in these files shows a crash.")
-            .needs(Action.of(Type.CHECK, "Check whether the nodes are running, because the files do not show that. If they have "
-                + "all crashed, run this command before you start any of them.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "As a precaution, check that the cluster is still running. If it has crashed, run this "
+                + "command before you start any node.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

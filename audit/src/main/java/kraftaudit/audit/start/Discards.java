@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,7 +16,9 @@ import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.node.MessageCount;
 import kraftaudit.replay.crash.Loss;
 import kraftaudit.replay.crash.Offsets;
 
@@ -84,18 +87,9 @@ final class Discards {
         String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
         String name = nodes.name(List.of(node.id()));
-        boolean compared = reason != Reason.END_UNKNOWN && folders.stream().noneMatch(one -> one.why() == Why.NOT_COMPARED);
-        String why = (reason == Reason.OTHER_BRANCH ? "The new leader lacks some messages. " : "")
-            + (compared ? "These" : "The files do not show where the logs diverge, so all of these")
-            + " messages have to be saved from " + name + ": " + OffsetWords.some(offsets) + ".";
-        if (reason == Reason.GAP) {
-            why = IncidentWords.sentence(name + " lacks " + OffsetWords.some(offsets))
-                + " Consumers would miss those whenever it leads.";
-        } else if (wasRepaired) {
+        String why = why(reason, name, folders, OffsetWords.some(offsets));
+        if (wasRepaired && reason != Reason.GAP) {
             why += " The backup from the earlier repair may have them already. Saving them again does no harm.";
-        }
-        if (reason == Reason.UNUSED_FOLDER) {
-            why += " They are in " + Names.some(folders.stream().map(Replica::place)) + ".";
         }
         List<String> reasons = Stream.concat(Stream.of(why), OffsetWords.meaning(offsets.keySet()).stream()).toList();
         String summary = "Do not start " + name + ": " + headline(reason, folders).orElse(what) + ".";
@@ -103,13 +97,44 @@ final class Discards {
             CrashChecks.FOLLOW_THE_PLAN).affecting(folders).assessed(assessment -> assessment.saying(summary).because(reasons));
     }
 
+    private static String why(Reason reason, String name, List<Replica> folders, String offsets) {
+        if (reason == Reason.GAP) {
+            return IncidentWords.sentence(name + " lacks " + offsets) + " Consumers would miss those whenever it leads.";
+        }
+        String cause = switch (reason) {
+            case OTHER_BRANCH -> (folders.size() == 1 ? "The partition has a new leader, which lacks"
+                : "These partitions have new leaders, which lack") + " messages that " + name + " still has. Kafka would "
+                    + "truncate those messages on startup. ";
+            case UNUSED_FOLDER -> "The messages are in " + (folders.size() == 1 ? "a folder" : "folders") + " that Kafka no "
+                + "longer uses and may remove: " + Names.some(folders.stream().map(Replica::place)) + ". ";
+            default -> "";
+        };
+        boolean compared = reason != Reason.END_UNKNOWN && folders.stream().noneMatch(one -> one.why() == Why.NOT_COMPARED);
+        String doubt = compared ? "" : "The files do not show exactly where the logs diverge. ";
+        return cause + doubt + "Messages at risk on " + name + ": " + offsets + ".";
+    }
+
     /** Shorter words, where those of the finding are too long for a headline. */
     private static Optional<String> headline(Reason reason, List<Replica> folders) {
         return switch (reason) {
-            case OTHER_BRANCH -> Optional.of("it would discard " + count(folders) + " of " + BrokerRows.names(folders));
+            case OTHER_BRANCH -> Optional.of("it would discard " + leastCount(folders) + " from " + partitions(folders));
             case UNUSED_FOLDER -> Optional.of("it may delete the only copy of some messages in " + BrokerRows.names(folders));
             case HOLE, GAP, BEHIND_GAP, END_UNKNOWN -> Optional.empty();
         };
+    }
+
+    /** A range would invite a comparison with that of the election, which can cover other partitions. */
+    private static String leastCount(List<Replica> folders) {
+        List<MessageCount> counts = folders.stream()
+            .map(folder -> folder.discard().map(Replica.Discard::messages).orElse(MessageCount.UNKNOWN)).toList();
+        long least = counts.stream().mapToLong(MessageCount::committed).sum();
+        boolean exact = counts.stream().allMatch(one -> one.all().equals(OptionalLong.of(one.committed())));
+        return exact || least == 0 ? count(folders) : LossWords.count(least, OptionalLong.empty());
+    }
+
+    /** Several partitions are named below the headline. */
+    private static String partitions(List<Replica> folders) {
+        return folders.size() == 1 ? folders.get(0).partition() : Names.count(folders.size(), "partition");
     }
 
     /** The messages are counted where the leader is certain and the batch headers are here. */

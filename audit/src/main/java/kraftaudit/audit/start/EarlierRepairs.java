@@ -44,7 +44,7 @@ final class EarlierRepairs {
     }
 
     private static Problem done(Analysis analysis, Event.ProducerIds mark) {
-        String what = "a kraft-audit repair script was run on the metadata log, after the quorum had stopped at "
+        String what = "someone ran a kraft-audit repair script on the metadata log, some time after "
             + TimeWords.second(mark.at().timestamp());
         Assessment assessment = Assessment.of(Urgency.OVER, mark, IncidentWords.sentence(what)).at(mark.at().timestamp())
             .because("The repair is in leader epoch " + mark.at().epoch() + ".")

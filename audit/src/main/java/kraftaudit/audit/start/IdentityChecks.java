@@ -144,7 +144,7 @@ final class IdentityChecks {
         if (node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent()) {
             found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label()
                 + " is empty, and the container image will format it at the next start",
-                Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check that before you "
+                Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check the mount before you "
                     + "start the container.")));
         } else {
             refuses(what, format(""));

@@ -144,9 +144,9 @@ final class LostMessages {
             .about(losses.stream().map(loss -> loss.witness().broker()).distinct().sorted().toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList())
             .because(ranges.size() <= NAMED ? List.of() : List.of(String.join("; ", ranges) + "."))
-            .because("A high watermark on disk shows that these offsets were committed, and later ones may have been. New "
-                + "messages will reuse the lost offsets. A consumer that is already past those offsets may skip the new "
-                + "messages.").because(OffsetWords.meaning(names));
+            .because("A high watermark on disk shows that these offsets were committed. Messages after them may be lost as "
+                + "well. New messages will reuse the lost offsets. A consumer that is already past those offsets may skip the "
+                + "new messages.").because(OffsetWords.meaning(names));
         if (losses.stream().anyMatch(Loss::held)) {
             assessment = assessment.needs(KEEP_EARLIER);
         }

@@ -22,6 +22,7 @@ import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
+import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.MessageCount;
@@ -98,10 +99,12 @@ final class MessageChecks {
             && rows.outlook(one).best(Replica::isServed).filter(best -> best.holdsMoreThan(one)).isEmpty()
             && (node.notedEnd(one.partition()) > 0 || hasLostDirectory(one)));
         add("N06", alone.stream().anyMatch(one -> node.notedEnd(one.partition()) > 0) ? Effect.LOSES : Effect.ENDANGERS, alone,
-            "it would lead " + BrokerRows.names(alone) + " with an empty log, and no other copy of the messages was found",
-            Action.of(Type.CHECK, "Some partition folders are missing. Look for them on each of this broker's disks, and then "
-                + "on the other brokers. Repeat the audit with any that you find. Continue only if the folders are gone for "
-                + "good. Once the broker has started, it is too late to restore a folder."));
+            "it would lead " + BrokerRows.names(alone) + " with an empty log. The audit could not find the missing messages on "
+                + "any other disk",
+            Action.of(Type.CHECK, "Partition folders are missing. Look for them on each of this broker's disks, and check "
+                + "whether they ended up on another broker. If you find any of the folders, add them to the copied files and "
+                + "repeat the audit. Continue only if the folders are gone for good. Once the broker has started, it is too "
+                + "late to restore a folder."));
     }
 
     private boolean hasLostDirectory(Replica replica) {
@@ -146,19 +149,21 @@ final class MessageChecks {
         String cause = switch (why) {
             case NO_TOPIC_ID -> "Kafka would set aside " + places + ", where partition.metadata is missing";
             case MARKED_DELETED -> "Kafka would delete " + places;
-            default -> "Kafka ignores " + (spare.size() == 1 ? "this renamed partition folder: " : "these renamed partition "
-                + "folders: ") + places;
+            default -> (spare.size() == 1 ? "the partition's folder was renamed, so Kafka ignores it: "
+                : "the partitions' folders were renamed, so Kafka ignores them: ") + places;
         };
         String repair = why == Why.NO_TOPIC_ID ? "Write partition.metadata with the topic id from the log ("
             + Problem.some(spare.stream().map(one -> rows.outlook(one).partition().orElseThrow().id().orElseThrow().toString()))
             + "), unless the folder is left from an earlier topic of that name"
             : "Restore the original folder " + (spare.size() == 1 ? "name" : "names") + " of " + BrokerRows.names(spare)
-                + ". The script also moves the old index files aside, so that Kafka rebuilds them. A stale index could trigger "
-                + "retention too early";
-        String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + loss + ".";
+                + ". The script also moves the old index files aside, so that Kafka rebuilds them. A stale index could make "
+                + "retention delete messages too early";
+        String which = spare.size() == 1 ? "partition " + spare.get(0).partition() : Names.count(spare.size(), "partition");
+        String summary = "Do not start " + Nodes.of(analysis).name(List.of(node.id())) + ": " + which + " would come up empty "
+            + "and lose " + count(spare) + ".";
         found.add(Problem.of("N05", Effect.LOSES, node, loss + ", because " + cause,
             DiskCommands.forEach(Type.REPAIR_FILES, node, spare, repair, this::takeBack)).affecting(spare)
-            .assessed(assessment -> assessment.saying(summary).because(cause + ".")));
+            .assessed(assessment -> assessment.saying(summary).because(IncidentWords.sentence(cause))));
     }
 
     private Optional<ReplicaLog> log(Replica replica) {

@@ -168,13 +168,13 @@ final class MissingMessages {
             .because(names.size() <= NAMED ? List.of() : List.of("Missing: " + OffsetWords.some(losses) + "."))
             .because(OffsetWords.meaning(names));
         if (losses == committed || losses == ifCrashed) {
-            assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Later ones may "
-                + "have been committed too. New messages will reuse the lost offsets. A consumer that is already past those "
+            assessment = assessment.because("A high watermark on disk shows that these offsets were committed. Messages after "
+                + "them may be lost as well. New messages will reuse the lost offsets. A consumer that is already past those "
                 + "offsets may skip the new messages.")
-                .needs(Action.of(Action.Type.CHECK, "Some messages of " + (names.size() <= NAMED ? English.and(names)
+                .needs(Action.of(Action.Type.CHECK, "Some messages in " + (names.size() <= NAMED ? English.and(names)
                     : Names.count(names.size(), "partition"))
                     + " are missing from every examined disk. Look for them in your backups before the brokers start. If you "
-                    + "find them, repeat the audit and add that backup."));
+                    + "find them, repeat the audit with that backup included."));
         }
         if (losses == committed) {
             assessment = withCause(assessment);

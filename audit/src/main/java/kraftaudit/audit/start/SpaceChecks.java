@@ -31,7 +31,7 @@ final class SpaceChecks {
     private static final String ENLARGE = "Enlarge the volume, or move other programs' files off it. Never delete segments by "
         + "hand, especially in __cluster_metadata-0.";
     private static final Action LOOK = Action.of(Type.FOLLOW_UP, "To keep the disk from filling up, limit the size of the "
-        + "largest topics. This command lists them.")
+        + "largest topics. The command below lists them.")
         .tool("disk", "");
 
     private final Analysis analysis;
@@ -63,7 +63,7 @@ final class SpaceChecks {
         long room = space.available() + (mayBeRoot(disks.files(disk)) ? space.reserved() : 0);
         boolean noInodes = space.freeInodes().orElse(1) == 0;
         String subject = "the file system of " + node.node().path(disk).orElse(disk.label());
-        String figures = Names.bytes(space.available()) + " of " + Names.bytes(space.size()) + " free";
+        String figures = Names.bytes(space.available()) + " free, out of " + Names.bytes(space.size());
         if (noInodes || room < NO_ROOM_TO_START || room < NO_ROOM_TO_WORK && room < space.size() / 100) {
             boolean refuses = (noInodes || room < NO_ROOM_TO_START) && DirectoryFailure.needs(node, disk) && !isRunning();
             String what = subject + (noInodes ? " has no free inode" : " is full (" + figures + ")");
@@ -87,8 +87,7 @@ final class SpaceChecks {
         if (isRunning() || !DirectoryFailure.endedWith(analysis, node, "DISK_FULL")) {
             return Optional.empty();
         }
-        return Optional.of(full(Effect.REFUSES, "its disk was full, and nothing shows that space has been freed",
-            node.node().disks()));
+        return Optional.of(full(Effect.REFUSES, "its disk filled up, so space must be freed first", node.node().disks()));
     }
 
     private boolean isRunning() {
@@ -131,8 +130,9 @@ final class SpaceChecks {
             usage(disk).filter(directory -> directory.complete() && !directory.rows().isEmpty()).ifPresent(directory -> {
                 DiskUsage.Row largest = directory.rows().get(0);
                 String part = largest.topic()
-                    .map(topic -> ", and its largest topic is " + topic + " (" + Names.bytes(largest.bytes()) + ")").orElse("");
-                sentences.add(directory.path().orElse(disk.label()) + " holds " + Names.bytes(directory.bytes()) + part + ".");
+                    .map(topic -> ". The largest topic is " + topic + " (" + Names.bytes(largest.bytes()) + ")").orElse("");
+                sentences.add("Kafka uses " + Names.bytes(directory.bytes()) + " in " + directory.path().orElse(disk.label())
+                    + part + ".");
             });
         }
         return problem.assessed(assessment -> assessment.because(sentences));

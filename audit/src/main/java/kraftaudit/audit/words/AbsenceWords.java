@@ -76,12 +76,12 @@ public final class AbsenceWords {
             case POWER_LOSS -> absence.reported().map(event -> log + " shows no shutdown, and at the next start "
                 + (event.is("CORRUPT_SEGMENT") ? "several segments were damaged" : "a partition lacked its newest messages")
                 + " (" + event.line() + ").");
-            case KILLED -> Optional.of(log + ofKill(absence) + " So either the process was killed, or the machine lost power.");
+            case KILLED -> Optional.of(log + ofKill(absence) + " So the process was killed, either by a signal or by a power "
+                + "loss.");
             case FROZEN -> Optional.of(absence.lasts()
                 ? "The process of " + node + " still exists, but it has not logged or fetched anything since it froze."
                 : "A broker that is cut off logs its failed heartbeats, but " + node + " logged none until it was back.")
-                .filter(any -> reported.isEmpty()).or(() -> reported.map(line -> log + " shows when it resumed (" + line
-                    + ")."));
+                .filter(any -> reported.isEmpty()).or(() -> reported.map(line -> log + " shows the pause (" + line + ")."));
             case CUT_OFF -> calls.map(line -> IncidentWords.sentence(node + " kept running, but requests between it and the "
                 + "other nodes failed (" + line + ")") + " The other nodes could still reach each other.");
             case SLOW_NETWORK -> calls.map(line -> "Several nodes could connect to the controllers, but got no answer in time ("
@@ -92,7 +92,8 @@ public final class AbsenceWords {
 
     private static String ofKill(Absence absence) {
         if (absence.ending().isPresent()) {
-            return " shows no shutdown and no error before the next start (" + absence.ending().get().line() + ").";
+            return " shows Kafka starting again, with no shutdown or error logged beforehand (" + absence.ending().get().line()
+                + ").";
         }
         return " ends without a shutdown or an error, and " + absence.calls()
             .map(calls -> "connections to it have failed since then (" + calls.line() + ").").orElse("the process is gone.");
@@ -107,31 +108,34 @@ public final class AbsenceWords {
     public static Optional<String> disk(NodeHistory node, Function<List<Integer>, String> names) {
         String name = names.apply(List.of(node.id()));
         return switch (node.disk()) {
-            case DISK_REPLACED -> Optional.of(IncidentWords.sentence(name + " now has a new, empty disk"));
-            case DISK_RESTORED -> Optional.of("The files of " + name + " are not its latest: it has run since they were "
-                + "written. Either its disk was restored from a snapshot, or the files were copied too early.");
-            case POWER_LOSS -> Optional.of("The partitions of " + name + " lack their last writes, so the machine probably lost "
-                + "power.");
+            case DISK_REPLACED -> Optional.of("Someone probably replaced the disk of " + name + ": its log directory is now "
+                + "empty.");
+            case DISK_RESTORED -> Optional.of("The files of " + name + " are also older than expected. Either you copied them "
+                + "before the others, or its disk was restored from a backup.");
+            case POWER_LOSS -> Optional.of("The newest writes are missing from the disk of " + name + ", so the cause was "
+                + "probably a power loss.");
             default -> Optional.empty();
         };
     }
 
-    /** What to do about a cause, so that it ends and does not come back. */
+    /** What to do so that a cause ends and does not come back. It names the event, as the headline may be about another. */
     public static String advice(CauseKind cause) {
         return switch (cause) {
-            case KILLED -> "Find out what killed Kafka: the kernel's OOM killer, a liveness probe or a reboot.";
-            case POWER_LOSS -> "Find out why the machine went down.";
-            case FROZEN -> "Find out why Kafka froze: check the host, the garbage collector and the disk for long pauses.";
-            case CUT_OFF -> "Find out why Kafka lost contact with the other nodes: check the network in both directions.";
-            case SLOW_NETWORK -> "Look for delays in the network to the controllers.";
-            case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out what fills it.";
-            default -> "Look at the host, the garbage collector, the disk and the network.";
+            case KILLED -> "Find out why Kafka was killed. Look for the kernel's OOM killer, a failed liveness probe, a "
+                + "shutdown timeout, a reboot or a power loss.";
+            case POWER_LOSS -> "Check the system logs, because there was a power loss.";
+            case FROZEN -> "Check the host, the garbage collector and the disk for long pauses, because Kafka froze.";
+            case CUT_OFF -> "Check the network in both directions, because Kafka was cut off from the other nodes.";
+            case DISK_FULL -> "Check the free disk space, because the disk filled up.";
+            case SLOW_NETWORK -> "Check the network latency, because requests to the controllers timed out.";
+            case OUT_OF_MEMORY -> "Give Kafka a larger heap, or find out why it ran out of memory.";
+            default -> "Check the host, the garbage collector, the disk and the network, because Kafka stopped responding.";
         };
     }
 
     private static String clause(List<Absence> same, String predicate, Naming naming) {
         List<Integer> ids = same.stream().map(Absence::node).distinct().sorted().toList();
-        String verb = ids.size() == 1 ? predicate : predicate.replace("was ", "were ").replace("while it led", "while they led");
+        String verb = ids.size() == 1 ? predicate : predicate.replace("was ", "were ");
         return naming.of("node", ids) + " " + verb;
     }
 
@@ -148,7 +152,7 @@ public final class AbsenceWords {
             return Optional.of((killed ? "was killed" : "went down") + " and came back with a new disk");
         }
         if (absence.cause() == CauseKind.DISK_RESTORED) {
-            return Optional.of("was shut down and apparently came back with an older copy of the disk");
+            return Optional.of("was shut down and seems to have restarted from an older copy of the data");
         }
         if (absence.isCausedByLeader()) {
             String leader = naming.of("node", List.of(absence.culprit()));
@@ -159,18 +163,18 @@ public final class AbsenceWords {
             return Optional.of("halted");
         }
         if (absence.isFailedRestart()) {
-            return Optional.of("was shut down and failed to restart");
+            return Optional.of("failed to restart");
         }
         if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();
         }
-        String led = absence.lostTerm().isPresent() ? " while it led the quorum" : "";
+        String led = absence.lostTerm().isPresent() ? " while leading the quorum" : "";
         OptionalLong frozen = absence.frozenFor();
         String length = frozen.isPresent() ? " for " + TimeWords.lasted(frozen.getAsLong()) : "";
         return switch (absence.cause()) {
             case FROZEN -> Optional.of("froze" + length + led);
-            case CUT_OFF -> Optional.of(led.isEmpty() ? "was cut off from the controllers" : "was cut off" + led);
-            case SLOW_NETWORK -> Optional.of("got no timely answers from the active controller");
+            case CUT_OFF -> Optional.of("was cut off from the " + (led.isEmpty() ? "controllers" : "other nodes" + led));
+            case SLOW_NETWORK -> Optional.of("had timeouts on requests to the active controller");
             case OUT_OF_MEMORY -> Optional.of("ran out of memory and stalled" + led);
             default -> Optional.of("froze or was cut off" + led).filter(any -> !led.isEmpty());
         };

@@ -40,7 +40,7 @@ public final class CauseWords {
             case GAP -> "not known, because the next records are in no copy";
             case CONTROLLED_SHUTDOWN -> were + " shut down";
             case FENCED -> brokers + " stopped sending heartbeats";
-            case STOPPED -> were + " fenced while not leading any partition";
+            case STOPPED -> were + " fenced";
             case RESTARTED -> brokers + " restarted without a controlled shutdown";
             case REGISTERED -> brokers + " registered";
             case UNFENCED -> were + " unfenced";

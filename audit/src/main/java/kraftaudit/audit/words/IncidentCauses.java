@@ -75,9 +75,8 @@ record IncidentCauses(Incident incident, Naming naming) {
         }
         long total = silences.stream().mapToLong(silence -> silence.milliseconds(incident.until())).sum();
         String length = (silences.stream().anyMatch(silence -> silence.amount() > 0) ? "up to " : "") + TimeWords.lasted(total);
-        return Optional.of(silences.size() == 1 ? "the quorum had no working leader for " + length
-            : "the quorum had no working leader " + (silences.size() == 2 ? "twice" : silences.size() + " times") + ", for "
-                + length + " in all");
+        return Optional.of("the quorum had no working leader for " + length
+            + (silences.size() == 1 ? "" : " in total (" + silences.size() + " separate periods)"));
     }
 
     /** The absences about which there is more to say than the metadata log does. */
@@ -174,8 +173,8 @@ record IncidentCauses(Incident incident, Naming naming) {
             words.append(" and never began to serve");
         }
         List<Integer> failed = failures.stream().map(Episode::node).toList();
-        List<Integer> repeaters = failed.stream().distinct().filter(id -> Collections.frequency(failed, id) > 1).sorted()
-            .toList();
+        List<Integer> repeaters = failed.stream().distinct().filter(id -> Collections.frequency(failed, id) > clausesAbout(id))
+            .sorted().toList();
         if (causes == 1 && !repeaters.isEmpty() && Set.copyOf(failed).size() == 1) {
             words.append(" (").append(failures.size()).append(" times)");
         } else if (!repeaters.isEmpty()) {
@@ -187,6 +186,11 @@ record IncidentCauses(Incident incident, Naming naming) {
                 .append(" down");
         }
         return words.toString();
+    }
+
+    private int clausesAbout(int node) {
+        List<Absence> own = explained().stream().filter(absence -> absence.node() == node).toList();
+        return Math.max(1, AbsenceWords.clauses(own, naming).size());
     }
 
     /** A known cause says all there is to say about why a voter's log ends. */
@@ -217,8 +221,8 @@ record IncidentCauses(Incident incident, Naming naming) {
         if (!early.isEmpty()) {
             clauses.add(naming.of("controller", early) + " may be down: "
                 + (early.size() == 1 ? "its metadata log ends " : "their metadata logs end ")
-                + behind(Episode.Type.VOTER_ENDS_EARLY) + " before the others, although the files may just have been copied "
-                + "earlier");
+                + behind(Episode.Type.VOTER_ENDS_EARLY) + " before the others. It is also possible that the files were just "
+                + "copied earlier");
         }
         return clauses;
     }

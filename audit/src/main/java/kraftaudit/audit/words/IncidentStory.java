@@ -3,21 +3,22 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.stream.Collectors;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Origin;
 
 /** An incident as a headline, followed by the sentences that say when and why. */
 final class IncidentStory {
-    static final String UNPROVEN = "The metadata records of this outage may not have been committed, so Kafka's tools may not "
-        + "show it.";
+    static final String UNPROVEN = "The files do not show whether the quorum committed the newest metadata records.";
     /** Nodes that fail together are missed within this time. */
     private static final long TOGETHER_MS = 3_000;
-    private static final String STILL_DOWN = " still down at the end of the log";
 
     private final Incident incident;
     private final Naming naming;
@@ -59,7 +60,7 @@ final class IncidentStory {
         if (sentences.isEmpty() && isAllAboutWhoIsDown(present)) {
             say(stillDown(present));
         } else {
-            say(brokersAre() + STILL_DOWN);
+            say(brokersAre() + " still down at the end of the metadata log");
         }
     }
 
@@ -68,13 +69,14 @@ final class IncidentStory {
         boolean namesOtherNode = known.explained().stream().anyMatch(Absence::isCausedByLeader);
         String they = down.size() == 1 ? "it is" : "they are";
         return known.clauses().get(0) + ", and " + (namesOtherNode ? brokersAre() : they)
-            + (running ? " still fenced at the end of the log" : STILL_DOWN);
+            + (running ? " still out of service" : " still down");
     }
 
-    /** Two causes fit into one sentence. */
     private void sayCauses(List<String> some) {
         if (some.size() == 2) {
             say(IncidentCauses.joined(some));
+        } else if (some.size() > 2) {
+            say("several things happened during this incident: " + String.join("; ", some));
         } else {
             some.forEach(this::say);
         }
@@ -85,13 +87,24 @@ final class IncidentStory {
         return clauses.size() == 2 && !causes.explained().isEmpty();
     }
 
+    /** Whether there are two known causes, and all that the first clause tells began before anything in the second. */
+    private boolean isInOrder() {
+        List<Absence> known = causes.explained();
+        Map<Boolean, LongSummaryStatistics> times = known.stream().collect(Collectors.partitioningBy(
+            absence -> absence.cause() == known.get(0).cause(), Collectors.summarizingLong(Absence::from)));
+        return times.get(false).getCount() > 0 && times.get(false).getMin() - times.get(true).getMax() > TOGETHER_MS;
+    }
+
     private void withOutage() {
         if (incident.outageLasts()) {
             lastingOutage();
         } else if (down.isEmpty() && clauses.size() == 1 && causes.wentOn().isEmpty()) {
-            say(clauses.get(0) + ", and " + IncidentWords.outage(incident));
+            // The clause about a new disk has two events, and a third "and" would blur which one the time belongs to.
+            boolean newDisk = causes.explained().stream().anyMatch(absence -> absence.cause() == CauseKind.DISK_REPLACED);
+            say(clauses.get(0) + (newDisk ? "; " : ", and ") + IncidentWords.outage(incident));
         } else if (down.isEmpty() && hasTwoKnownCauses()) {
-            say("two things went wrong, starting " + beginning() + ": (1) " + clauses.get(0) + ", (2) " + clauses.get(1));
+            say("in an incident that began " + beginning() + ", " + clauses.get(0) + (isInOrder() ? ", and then " : ", and ")
+                + clauses.get(1));
             say(IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();
@@ -112,22 +125,19 @@ final class IncidentStory {
         Reach reach = Reach.of(episodes, incident.until());
         String state = (reach.partitions() == 1 ? "partition " + episodes.get(0).partition().orElseThrow().name() + " is"
             : Names.count(reach.partitions(), "partition") + " are") + (offline ? " offline" : " below min ISR");
-        IncidentCauses present = new IncidentCauses(IncidentParts.lasting(incident), naming);
-        List<String> now = present.clauses();
+        List<String> now = new IncidentCauses(IncidentParts.lasting(incident), naming).clauses();
         if (incident.episodes().stream().allMatch(episode -> episode.trigger().type() == Cause.Type.CREATED)) {
             say(state + ", and " + (reach.partitions() == 1 ? "has been since it was" : "have been since they were")
                 + " created");
         } else if (now.size() == 1) {
             say(state + " after " + now.get(0));
-        } else if (now.size() == 2 && !present.explained().isEmpty()) {
-            say(state + " after two events: " + IncidentCauses.joined(now));
         } else {
             say(down.isEmpty() ? state : brokersAre() + " down, and " + state);
             sayCauses(now);
         }
         Origin from = reach.from().orElseThrow();
         say("the outage began " + (from.checkpoint() ? "before " : "at ") + TimeWords.second(from.timestamp())
-            + ", and was still going on at the end of the log");
+            + ", and was still going on at the end of the metadata log");
         if (!now.equals(clauses)) {
             say("over the whole incident, " + IncidentCauses.joined(clauses));
         }
@@ -161,7 +171,8 @@ final class IncidentStory {
         } else if (incident.type() == Incident.Type.ELECTION_STORM || causes.silence().isEmpty() && isSeries()) {
             boolean inTurn = incident.type() != Incident.Type.ELECTION_STORM && clauses.size() == 1
                 && explained.stream().map(Absence::node).distinct().count() > 1;
-            say(causes.all() + (inTurn ? " one after another, starting " : ", starting ") + at);
+            String series = causes.all() + (inTurn ? " one after another, starting " : ", starting ") + at;
+            say(down.isEmpty() ? series : "during this incident, " + series);
         } else if (causes.silence().isEmpty() || hasOneCause()) {
             say(at + ", " + causes.all());
         } else {

@@ -190,7 +190,7 @@ public final class IncidentWords {
         }
         if (open || fenced) {
             return alike ? were + " for at least " + longest + ", starting at " + from
-                : were + " from " + from + ", some of them for at least " + longest;
+                : were + ", starting at " + from + ". One partition stayed" + how + " for at least " + longest;
         }
         return were + " for " + (alike ? "" : "up to ") + longest + ", starting at " + from;
     }

@@ -62,7 +62,12 @@ public final class LossWords {
         }
         List<String> holders = losses.stream().flatMap(loss -> loss.holder().stream())
             .map(holder -> holder.disk().orElseThrow().label()).distinct().sorted().toList();
-        String held = holders.isEmpty() ? "" : ", which can still be found in " + English.and(holders);
+        String held = holders.isEmpty() ? "" : ". You can still save a copy from " + English.and(holders);
+        if (losses.size() > 1 && !holders.isEmpty() && least > 0 && most.orElse(least) > least) {
+            // Beside the offsets to save, "between 207 and 251" would read as another range of offsets.
+            return "you can still save the missing messages (at least " + Names.number(least) + ", at most "
+                + Names.number(most.getAsLong()) + ") from " + English.and(holders);
+        }
         if (least > 0 || most.isPresent()) {
             return "the new leader" + (losses.size() == 1 ? " lacks " : "s lack ") + count(least, most) + held;
         }

@@ -79,9 +79,10 @@ public final class RoutineWords {
         outages(all).forEach(outage -> sentences.add(work + (all.size() > 1 ? "s" : "") + " left " + outage));
         List<Integer> down = stillDown(last);
         if (!down.isEmpty()) {
-            sentences.add(names.apply(down) + Names.verb(down.size(), "is", "are") + " still down at the end of the log");
+            sentences.add(names.apply(down) + Names.verb(down.size(), "is", "are")
+                + " still down at the end of the metadata log");
         } else if (last.lasts()) {
-            sentences.add(work + " is still under way at the end of the log");
+            sentences.add(work + " has not finished yet");
         }
         return sentences;
     }
@@ -97,7 +98,7 @@ public final class RoutineWords {
 
     private static String noun(Incident.Type type) {
         return switch (type) {
-            case CATCH_UP -> "replica catch-up";
+            case CATCH_UP -> "replica resync";
             case BROKER_ADDED -> "expansion";
             case BROKER_REMOVED -> "removal";
             default -> type.name().toLowerCase(Locale.ROOT).replace('_', ' ');

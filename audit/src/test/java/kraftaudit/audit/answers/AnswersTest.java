@@ -33,8 +33,7 @@ class AnswersTest {
     void aLostVoterChange() throws Exception {
         Answers answers = answers("lost-voter-change");
         ClusterAnswers cluster = answers.clusters().get(0);
-        assertEquals("The request to add controller 4 to the voters was lost, because controller 3 became leader without having "
-            + "received that change.",
+        assertEquals("The change that added controller 4 as a voter was lost: it never reached the new leader, controller 3.",
             answers.headline());
         assertEquals(List.of(1, 2, 3), cluster.committedVoters().ids());
         assertEquals(Optional.of(Status.LOST), cluster.lastChange().change().map(Transition::status));
@@ -71,8 +70,8 @@ class AnswersTest {
         Answers answers = answers("night-of-trouble");
         assertEquals("Brokers 11, 12 and 13 are down, and 21 partitions are offline.", answers.headline());
         assertEquals("Brokers 11 and 12 were shut down, and broker 13 stopped sending heartbeats. The outage began at "
-            + "2026-12-17 09:12:18Z, and was still going on at the end of the log. The metadata records of this outage may not "
-            + "have been committed, so Kafka's tools may not show it.",
+            + "2026-12-17 09:12:18Z, and was still going on at the end of the metadata log. The files do not show whether the "
+            + "quorum committed the newest metadata records.",
             answers.triage().diagnoses().get(0).why().get(0));
         assertEquals(List.of(Urgency.DOWN, Urgency.OVER, Urgency.OVER, Urgency.UNCERTAIN),
             answers.triage().diagnoses().stream().map(Diagnosis::urgency).toList());

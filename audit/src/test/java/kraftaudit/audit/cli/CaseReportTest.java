@@ -78,7 +78,7 @@ class CaseReportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"cluster-id-at-upgrade | Cluster id check Passes at high watermarks 26 to 122",
-        "cluster-id-other-numbers | record type 29 (expected: 30) and metadata.version level 31", "made/never | (provisional)",
+        "cluster-id-other-numbers | record type 29 (expected 30) and feature level 31", "made/never | (provisional)",
         "made/other-in-meta-properties | Cluster id check FAILS", "made/missing-in-checkpoint | Cluster id check FAILS",
         "split-quorum | split: controllers 1 and 2 against 3, 4 and 5",
         "night-of-trouble | User:* is now denied",

@@ -58,8 +58,10 @@ class ClusterIdNumbersTest {
 
     @Test
     void theNumbersAreNamedAndCanBeGiven() throws Exception {
-        String text = Ran.run("audit", Samples.folder(OTHER_NUMBERS).toString()).flat();
-        assertTrue(text.contains("type 29 (expected: 30) and metadata.version level 31")
+        String screen = Ran.run("audit", Samples.folder(OTHER_NUMBERS).toString()).flat();
+        assertTrue(screen.contains("record type 29, feature level 31"), screen);
+        String text = Ran.run("audit", "--details", Samples.folder(OTHER_NUMBERS).toString()).flat();
+        assertTrue(text.contains("type 29 (expected 30) and feature level 31")
             && text.contains("--profile key=29,level=31"), text);
         assertEquals(List.of(), broken("--profile", "key=29,level=31", Samples.folder(OTHER_NUMBERS)));
         assertTrue(broken("--profile", "key=29,level=30", Samples.folder(OTHER_NUMBERS)).contains("M10"));

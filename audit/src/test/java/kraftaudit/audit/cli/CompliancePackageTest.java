@@ -155,7 +155,7 @@ class CompliancePackageTest {
     @Test
     void stdoutHasTheVerdictAndTheHash() throws Exception {
         Ran ran = Ran.run("audit", "-o", folder.resolve("out").toString(), SAMPLE.toString());
-        assertTrue(ran.out().startsWith("The request to add controller 4 to the voters was lost, "), ran.out());
+        assertTrue(ran.out().startsWith("The change that added controller 4 as a voter was lost: "), ran.out());
         assertTrue(ran.flat().endsWith(sha256(Files.readAllBytes(folder.resolve("out/manifest.json"))) + " "), ran.flat());
         Ran worse = Ran.run("audit", "-o", folder.resolve("worse").toString(), Samples.folder("made/never").toString());
         assertEquals(1, worse.code());

@@ -28,7 +28,7 @@ class CrashTest {
     void aLogThatEndsBelowItsHighWatermarkGetsNoAllClear(String capture) {
         Ran ran = Ran.run("audit", Captures.folder(capture).toString());
         assertEquals(1, ran.code());
-        assertTrue(ran.flat().startsWith("ACT NOW") && ran.flat().contains("a start can destroy acknowledged messages"),
+        assertTrue(ran.flat().startsWith("ACT NOW") && ran.flat().contains("starting Kafka can destroy acknowledged messages"),
             ran.out());
     }
 
@@ -38,7 +38,7 @@ class CrashTest {
         String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka may elect a leader that is missing")
             && said.contains("broker 11 could become the leader")
-            && said.contains("Its replica ends at offset 20, but the high watermark had reached 30"), said);
+            && said.contains("Its replica ends at offset 20, but the high watermark had reached at least 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
             + "or with this command, and add them to a new audit");
         assertFalse(said.contains("Start broker"), said);
@@ -55,7 +55,7 @@ class CrashTest {
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
         assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Make Kafka elect the most complete replicas as leaders. This affects 14 partitions", "Start nodes 1, 2 and 3, in "
+            "Make Kafka elect the most complete replica as leader in 14 partitions", "Start nodes 1, 2 and 3, in "
                 + "any order");
     }
 
@@ -63,8 +63,8 @@ class CrashTest {
     @Test
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
-        assertTrue(Ran.run("audit", capture).flat().contains("have crashed, a start can destroy acknowledged messages"));
-        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect the most complete replicas",
+        assertTrue(Ran.run("audit", capture).flat().contains("have crashed, starting Kafka can destroy acknowledged messages"));
+        assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect the most complete replica",
             "Start controller 1 and brokers 11, 12 and 13");
     }
 
@@ -106,7 +106,7 @@ class CrashTest {
     @Test
     void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect the most complete replicas", "Start nodes 1 and 3, in any order");
+        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect the most complete replica", "Start nodes 1 and 3, in any order");
         assertFalse(said.contains("Stop Kafka"), said);
     }
 

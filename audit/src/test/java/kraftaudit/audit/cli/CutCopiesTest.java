@@ -67,10 +67,9 @@ class CutCopiesTest {
         delete("node1", "00000000000000000076.snapshot", "00000000000000000118.snapshot");
         deleteAll("node1", "*index");
         String audit = Ran.run("audit", folder.toString()).flat();
-        assertTrue(audit.startsWith("UNCERTAIN Part of the metadata log of controller 1 may be missing, either on its disk or "
-            + "only in your copy. [F14] Why The log ends at offset 37, but "), audit);
-        assertTrue(audit.contains("committed the last 25 metadata records. On at least one node, the end of the metadata log is "
-            + "missing"),
+        assertTrue(audit.startsWith("UNCERTAIN Part of the metadata log of controller 1 may be missing from the files that you "
+            + "copied. [F14] Why The log ends at offset 37, but "), audit);
+        assertTrue(audit.contains("committed the last 25 metadata records. At least one copy of the metadata log is cut short"),
             audit);
         assertMayLose("1");
         // Now only quorum-state shows it, by a leader who is not among the voters of this log.

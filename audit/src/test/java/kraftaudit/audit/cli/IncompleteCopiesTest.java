@@ -53,7 +53,7 @@ class IncompleteCopiesTest {
         Files.createDirectory(folder.resolve("node2/data"));
         String said = audit();
         assertTrue(said.contains("--cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers"), said);
-        assertTrue(said.contains("On nodes 1 and 3: Make Kafka elect the most complete replicas") && said.contains("Only then "
+        assertTrue(said.contains("On nodes 1 and 3: Make Kafka elect the most complete replica") && said.contains("Only then "
             + "start node 2"),
             said);
         assertFalse(said.contains("Collect the files") || said.contains("by hand or with this command"), said);
@@ -63,7 +63,7 @@ class IncompleteCopiesTest {
     void oneControllerOfThreeIsToldAboutTheRecovery() throws IOException {
         unpack("lost-quorum", "node2/", "node3/");
         String said = audit();
-        assertTrue(said.contains("do not reformat a controller") && said.contains("--voters 1,2,3 --plan"), said);
+        assertTrue(said.contains("Never reformat a controller") && said.contains("--voters 1,2,3 --plan"), said);
     }
 
     /** With the controller, the same broker gets "Do not start": it missed an unclean election. */

@@ -39,7 +39,7 @@ class LoggedCausesTest {
     @Test
     void electionsInARowMeanThatThereIsNoMajority() throws Exception {
         assertHas(Ran.run("logs", input("no-majority-in-text")).flat(), "Node 1 has no quorum leader",
-            "no majority. It logged this 12 times");
+            "no majority. Node 1 logged this 12 times");
     }
 
     @Test
@@ -62,14 +62,14 @@ class LoggedCausesTest {
         JsonNode audit = audit(input("acks1-lost-in-leader-move"));
         assertEquals(List.of("UNCERTAIN NOT_SHOWN [2]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "clicks-0", "18:58:56", "acks=1");
-        assertHas(first(audit, "cause"), "50 offsets of clicks-0 (from offset 40)");
+        assertHas(first(audit, "cause"), "clicks-0 at offset 40 to match a new leader, shortening the log by 50 offsets");
     }
 
     @Test
     void theRecordThatRemovedACredentialLeads() throws Exception {
         JsonNode audit = audit(input("interbroker-user-removed"));
         assertEquals(List.of("DOWN CREDENTIAL []"), typedDiagnoses(audit));
-        assertHas(audit.at("/diagnoses/0/cause").asText(), "removed at 2026-12-26 18:37:46Z (offset 95)");
+        assertHas(audit.at("/diagnoses/0/cause").asText(), "removed at 2026-12-26 18:37:46Z (metadata offset 95)");
         assertEquals(1, audit.get("plan").size());
     }
 
@@ -120,7 +120,7 @@ class LoggedCausesTest {
     @Test
     void theLongestPauseIsNamed() throws Exception {
         String text = Ran.run("logs", input("gc-pause-understated")).flat();
-        assertHas(text, "up to 30000 ms. It logged this 4 times");
+        assertHas(text, "up to 30000 ms. Node 1 logged this 4 times");
         assertFalse(text.contains("up to 1200 ms"), text);
     }
 

@@ -93,7 +93,7 @@ class LoggedTroubleTest {
         Ran ran = Ran.run("audit", LOGS.resolve("out-of-memory").toString());
         assertTrue(ran.flat().startsWith("Node 1 reported a problem at 2026-12-25 21:08:04Z: OutOfMemoryError: Java heap "
             + "space, in "
-            + "Processor. It logged this 3 times"), ran.out());
+            + "Processor. Node 1 logged this 3 times"), ran.out());
         assertTrue(ran.flat().contains("The process kept running"), ran.out());
         assertTrue(ran.flat().contains("Only text logs were found"), ran.out());
         assertEquals(ExitCode.INPUT, ran.code());
@@ -109,7 +109,7 @@ class LoggedTroubleTest {
     @Test
     void howOftenAnErrorWasLoggedStandsBelowTheHeadline() {
         String text = Ran.run("audit", reproduced("wrong-password")).flat();
-        assertTrue(text.contains("[H10] Why It logged this 5 times"), text);
+        assertTrue(text.contains("[H10] Why Node 1 logged this 5 times"), text);
         text = Ran.run("audit", reproduced("unreadable-snapshot")).flat();
         assertTrue(text.contains("each time with the same error"), text);
     }

@@ -170,7 +170,7 @@ class LogsCommandTest {
         "new-broker-other-id | after this error: the controllers have another cluster id | 1",
         "authorizer-no-super-user | super.users | 1",
         "offsets-rf-3 | there are fewer brokers than its replication factor | 1",
-        "out-of-memory | OutOfMemoryError: Java heap space, in Processor. It logged this 3 times from 2026-12-25 21:08:04Z "
+        "out-of-memory | OutOfMemoryError: Java heap space, in Processor. Node 1 logged this 3 times from 2026-12-25 21:08:04Z "
             + "to 21:08:14Z. The process kept running | 0"})
     void theCauseLeads(String capture, String cause, int code) {
         Ran ran = Ran.run("logs", "--fail-on", "irregular", LOGS.resolve(capture).toString());

@@ -100,7 +100,7 @@ class PartitionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13: it would discard
-        unclean-2-elected | incidents | between 207 and 263 committed messages, which can still be found in node13/data
+        unclean-2-elected | incidents | save the missing messages (at least 207, at most 263) from node13/data
         unclean-3-truncated | incidents | the files no longer tell
         unclean-3-truncated | partitions --topic orders-0 | began at offset 185 or before
         unclean-1-offline | partitions | Do not start brokers 11, 12 and 13 yet
@@ -114,7 +114,7 @@ class PartitionsTest {
         reformatted-2-epoch-overtaken | audit | From offset 78 on, the log of node11 continues
         reformatted-3-all-stray | audit | The controller was formatted again
         metadata-wiped-before | audit | Do not start broker 1: without its metadata log, which is gone
-        no-topic-id-before | audit | orders-0 would start empty and lose 10 committed messages
+        no-topic-id-before | audit | orders-0 would come up empty and lose 10 committed messages
         jbod-removed | audit | orders-1 with an empty folder, because the log directory with the only replica in sync
         new-id-on-one-disk | audit | Node 1 refuses to start: node1/d2 has the cluster id
         lost-meta | audit | cluster.id=fieldCaseCluster00000A, node.id=1 and directory.id=C8E4dnig2XwHjtrwB5iFYg
@@ -151,7 +151,7 @@ class PartitionsTest {
     void anOlderCopyStillHasTheMessagesAndPredictsNothing() throws IOException {
         Path[] both = {Captures.folder("unclean-3-truncated"), Captures.folder("unclean-2-elected")};
         assertEquals(List.of(), ask(both).path("problems").findValuesAsText("message"));
-        says("which can still be found in unclean-2-elected/node13/data", "incidents", both);
+        says("You can still save a copy from unclean-2-elected/node13/data", "incidents", both);
     }
 
     @Test

@@ -77,7 +77,7 @@ class SecondDefectTest {
     @Test
     void brokersThatLostTheEndOfTheirMetadataLogsStillCrashedTogether() {
         has(plan(crash("broker-metadata-tails")), "If brokers 1, 2 and 3 are down, do not start them yet",
-            "complete replicas as leaders. This affects 12 partitions", "Start brokers 1, 2 and 3 and controller 7");
+            "complete replica as leader in 12 partitions", "Start controller 7 and brokers 1, 2 and 3");
     }
 
     /** Node 2's ledger-0 has 0-55 and 64-79, and node 3's ledger-2 has 0-47 and 62-79. Only node 1 has all of ledger-2. */
@@ -111,8 +111,8 @@ class SecondDefectTest {
 
     @Test
     void anOpenTransactionIsNamedAndTheOnlyControllerIsStarted() {
-        has(plan(crash("commit-marker-lost")), "payments-1 each end with an unfinished transaction", "Start brokers 1, 2, 3 and "
-            + "4 and controller 7");
+        has(plan(crash("commit-marker-lost")), "payments-1 each end with an unfinished transaction", "Start controller 7 and "
+            + "brokers 1, 2, 3 and 4");
     }
 
     /** Broker 13 is the last known leader of four offline partitions, and its disk is empty. */
@@ -134,10 +134,10 @@ class SecondDefectTest {
         Captures.unpack(crash("replica-into-metadata-dir"), folder);
         Samples.copy(folder.resolve("node11/data/invoices-0"), folder.resolve("node13/metadata/invoices-0"));
         has(Ran.run("partitions", "--stopped", "--topic", "invoices", folder.toString()).flat(), "broker 13 UNUSED",
-            "Make Kafka elect the most complete replicas");
+            "Make Kafka elect the most complete replica");
         JsonNode diagnosis = new ObjectMapper().readTree(Ran.run("plan", "--stopped", "--format=json", folder.toString()).out())
             .get("diagnoses").get(0);
-        has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "a start can destroy", "invoices-0");
+        has(diagnosis.get("summary").asText() + diagnosis.get("partitions"), "starting Kafka can destroy", "invoices-0");
     }
 
     @Test
@@ -261,7 +261,7 @@ class SecondDefectTest {
         log[position] ^= 1;
         Files.write(folder.resolve(node).resolve(METADATA), log);
         has(plan(folder, "--stopped"), "move __cluster_metadata-0 out of the log directory",
-            "On nodes " + others + ": Make Kafka elect the most complete replicas",
+            "On nodes " + others + ": Make Kafka elect the most complete replica",
             "Start nodes " + others);
     }
 
@@ -328,7 +328,7 @@ class SecondDefectTest {
         has(plan(folder, "--stopped"), "On broker 13: Copy the whole log directories, by hand or with this command, and add them "
             + "to a new audit");
         collect(folder.resolve("node13.tar"), disk, settings);
-        has(plan(folder, "--stopped"), "Make Kafka elect the most complete replicas", "Start controller 1 and brokers 11, 12 "
+        has(plan(folder, "--stopped"), "Make Kafka elect the most complete replica", "Start controller 1 and brokers 11, 12 "
             + "and 13");
     }
 
@@ -339,7 +339,8 @@ class SecondDefectTest {
         for (String node : List.of("node1", "node11", "node12", "node13")) {
             assertEquals(0, collect(archives.resolve(node + ".tar"), folder.resolve(node)));
         }
-        has(plan(archives), "On broker 13: Save the messages", "LOST", "committed offsets, which can still be found in node13");
+        has(plan(archives), "On broker 13: Save the messages", "LOST", "committed offsets. You can still save a copy from "
+            + "node13");
     }
 
     @Test

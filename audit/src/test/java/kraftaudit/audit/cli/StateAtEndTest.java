@@ -93,7 +93,7 @@ class StateAtEndTest {
     void brokersThatAreShutDownGetAReasonForTheMissingStart() throws Exception {
         auditOf(TWO_BROKERS + "shutdown 11 epoch 6; fence 11 epoch 6; shutdown 12 epoch 7; fence 12 epoch 7; noop 10");
 
-        assertHas(Ran.run("audit", folder.toString()).flat(), "Brokers 11 and 12 were shut down", "whether a start is safe");
+        assertHas(Ran.run("audit", folder.toString()).flat(), "Brokers 11 and 12 were shut down", "whether restarting is safe");
     }
 
     @Test
@@ -174,7 +174,7 @@ class StateAtEndTest {
     void aStartThatFindsNoSignOfTheShutdownHasAnOlderDisk() throws Exception {
         String stopped = STOPPED.replace("10:01", "10:03");
         log(1, STOPPED + start("10:02") + unclean("10:02"));
-        assertHas(Ran.run("logs", folder.toString()).flat(), "Node 1 apparently came back with an older copy of the disk");
+        assertHas(Ran.run("logs", folder.toString()).flat(), "Node 1 seems to have restarted from an older copy of the data");
         log(1, start("10:02") + unclean("10:02") + stopped + start("10:04") + start("10:05") + unclean("10:05"));
         assertEquals(List.of("VANISHED [1] false"), loggedTrouble());
     }

@@ -176,8 +176,8 @@ class VoterCasesTest {
         assertEquals("node1", lost.where().copy());
         assertEquals(11, lost.where().offset().orElseThrow());
         String text = kraftaudit.audit.report.AuditText.render(report, "COPIES", kraftaudit.audit.report.Style.PLAIN);
-        assertTrue(text.lines().findFirst().orElseThrow().startsWith("LOST  The request to add controller 4 to the voters was "
-            + "lost, "),
+        assertTrue(text.lines().findFirst().orElseThrow().startsWith("LOST  The change that added controller 4 as a voter was "
+            + "lost: "),
             text);
         // with only the dead branch, nothing is known to be lost
         assertEquals("held", word(WrittenCapture.of(WrittenCapture.node(dead, 1, 1)).audit(folder), "V10"));

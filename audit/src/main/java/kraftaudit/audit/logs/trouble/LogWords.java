@@ -129,11 +129,11 @@ public final class LogWords {
         if (event.field(Field.NUMBER).equals(Optional.of("1"))) {
             says = says.replace("{number} offsets", "{number} offset");
         }
-        return HOLE.matcher(says).replaceAll(hole -> Matcher.quoteReplacement(value(event, hole.group(1))));
+        return HOLE.matcher(says).replaceAll(
+            hole -> Matcher.quoteReplacement(value(event, Field.valueOf(hole.group(1).toUpperCase(Locale.ROOT)))));
     }
 
-    private static String value(LogEvent event, String name) {
-        Field field = Field.valueOf(name.toUpperCase(Locale.ROOT));
+    static String value(LogEvent event, Field field) {
         String value = event.field(field).map(text -> field == Field.TEXT ? withoutFullStop(text) : text).orElse("(various)");
         // Kafka says this before it says why, and our own sentence has said it already.
         value = value.replace("Authentication failed during authentication due to ", "");

@@ -49,7 +49,7 @@ public final class Stories {
             return missing(trouble.missing().get(), node);
         }
         if (trouble.isRestoredDisk()) {
-            return Tale.of(node + " apparently came back with an older copy of the disk", "it had shut down cleanly"
+            return Tale.of(node + " seems to have restarted from an older copy of the data", "it had shut down cleanly"
                 + at(trouble.endings().get(0).at()) + ", but its next start found no clean-shutdown file ("
                 + events.get(0).line() + ")",
                 "either the disk was restored, or the data was moved without the hidden file .kafka_cleanshutdown");
@@ -61,7 +61,7 @@ public final class Stories {
             case DOWN -> failures(trouble, node);
             case FAILED_EARLIER -> failures(trouble, node).thenIf(trouble.isRestarted(), "the node has since started "
                 + "successfully");
-            case BLOCKED -> blocked(trouble, node).then(repeats(events));
+            case BLOCKED -> blocked(trouble, node).then(repeats(events, node));
             case TAILS_CUT -> tailsCut(events, node);
             case TRUNCATED -> truncated(events, node);
             case ONGOING -> ongoing(events, node);
@@ -78,7 +78,7 @@ public final class Stories {
             return Tale.of(node + " froze " + each.get(0));
         }
         return Tale.of(node + " froze " + times(all.size()),
-            (all.size() > MOST_LISTED ? "at first it" : "it") + " stood still " + English.and(each));
+            (all.size() > MOST_LISTED ? "at first it" : "it") + " froze " + English.and(each));
     }
 
     private static Tale blocked(LogTrouble trouble, String node) {
@@ -90,14 +90,26 @@ public final class Stories {
             return Tale.of(node + " has taken a log directory offline after an I/O error",
                 "it reported an " + LogWords.message(first));
         }
-        return Tale.of(node + " has an unresolved problem: " + cause(first));
+        return failedLogin(trouble, first, node + " cannot", "")
+            .orElseGet(() -> Tale.of(node + " has an unresolved problem: " + cause(first)));
+    }
+
+    /** A broker also connects to itself, for example to write transaction markers. */
+    private static Optional<Tale> failedLogin(LogTrouble trouble, LogEvent event, String whoCannot, String when) {
+        if (!event.kind().equals("LOGIN_FAILED") || event.peer().isEmpty()) {
+            return Optional.empty();
+        }
+        String id = LogWords.value(event, Field.NODE);
+        boolean itself = trouble.node().nodeId().stream().mapToObj(Integer::toString).anyMatch(id::equals);
+        String peer = itself ? "its own listener" : "node " + id;
+        return Optional.of(Tale.of(whoCannot + " log in to " + peer + when + ": " + LogWords.value(event, Field.TEXT)));
     }
 
     private static Tale tailsCut(List<LogEvent> events, String node) {
         LogEvent first = events.get(0);
         return Tale.of(node + " truncated " + first.field(Field.PARTITION).orElse("a partition") + at(first.first())
             + ", so messages sent with acks=1 may be lost", node + " " + event(first))
-            .thenIf(events.size() > 1, "it logged " + English.count(events.size() - 1L, "more truncation"));
+            .thenIf(events.size() > 1, node + " logged " + English.count(events.size() - 1L, "more truncation"));
     }
 
     private static Tale truncated(List<LogEvent> events, String node) {
@@ -105,7 +117,7 @@ public final class Stories {
         boolean single = partitions.size() == 1;
         return Tale.of(node + " dropped committed messages from "
             + (single ? partitions.get(0) : English.count(partitions.size(), "partition")),
-            "it truncated " + (single ? "its replica" : "its replicas") + " below the high watermark"
+            node + " truncated " + (single ? "its replica" : "its replicas") + " below the high watermark"
                 + (single || !events.get(0).first().isKnown() ? "" : ", beginning") + at(events.get(0).first()));
     }
 
@@ -114,7 +126,7 @@ public final class Stories {
         if (latest.is("BROKER_FENCED")) {
             return Tale.of(node + " " + event(latest), "that was" + at(latest.last()) + ", and the broker is still fenced");
         }
-        return reporting(node + " keeps reporting a problem", events).then(repeats(events));
+        return reporting(node + " keeps reporting a problem", events).then(repeats(events, node));
     }
 
     /** The headline has the cause if the catalogue knows it, and otherwise leaves the exception to the next sentence. */
@@ -132,14 +144,16 @@ public final class Stories {
 
     private static Tale unrecognized(List<LogEvent> events, String node) {
         return Tale.of(node + " logged an error that kraft-audit does not recognise", "it was " + LogWords.unknown(events.get(0)))
-            .then(repeats(events.subList(0, 1)))
+            .then(repeats(events.subList(0, 1), node))
             .thenIf(events.size() > 1, "it also logged " + English.count(events.size() - 1L, "other unknown error"));
     }
 
     private static Tale survived(LogTrouble trouble, String who) {
         List<LogEvent> events = trouble.events();
-        return reporting(who + " reported a problem" + at(events.get(0).first()), events)
-            .then(repeats(events).filter(any -> count(events) > 1)).then(outcome(trouble, who));
+        String when = at(events.get(0).first());
+        return failedLogin(trouble, LogTrouble.longest(events), who + " could not", when)
+            .orElseGet(() -> reporting(who + " reported a problem" + when, events))
+            .then(repeats(events, who).filter(any -> count(events) > 1)).then(outcome(trouble, who));
     }
 
     private static Optional<String> outcome(LogTrouble survived, String who) {
@@ -148,7 +162,7 @@ public final class Stories {
             case BROKER_UNFENCED -> "a broker was unfenced";
             case NEW_LEADER -> "the quorum had a new leader";
             case ISR_CHANGED -> "replicas were back in sync";
-            case CREDENTIAL_STORED -> "a credential was stored";
+            case CREDENTIAL_STORED -> "a SCRAM credential was created or changed";
             case ADDRESS_CORRECTED -> who + " was restarted with a different address in controller.quorum.voters";
         }).or(() -> Optional.of("the process kept running").filter(any -> wentOn(survived)));
     }
@@ -196,7 +210,9 @@ public final class Stories {
     public static Tale of(WrongAddress wrong, String node) {
         Optional<String> value = wrong.advertised().map(listeners -> "the new value was " + listeners);
         return Tale.of(node + " started" + at(wrong.process().first()) + " with a new value for advertised.listeners, and the "
-            + "other brokers could not connect to it", "see " + wrong.calls().line()).then(value)
+            + "other brokers could not connect to it").then(value)
+            .then(Optional.of("the connection errors are at " + wrong.calls().line()))
+            .thenIf(wrong.corrected().isEmpty(), "other brokers fall out of sync when they cannot fetch from " + node)
             .then(wrong.corrected().map(time -> "by " + time(time) + ", the node had been restarted with a different value"));
     }
 
@@ -267,11 +283,11 @@ public final class Stories {
     }
 
     /** When and how often something was logged; empty if the lines have no time. */
-    private static Optional<String> repeats(List<LogEvent> events) {
+    private static Optional<String> repeats(List<LogEvent> events, String node) {
         LogTime first = events.get(0).first();
         LogTime last = events.stream().map(LogEvent::last).max(LogTime::compareTo).orElseThrow();
         String often = count(events) == 1 ? "" : " " + times(count(events));
-        return Optional.of("it logged this" + often + (time(first).equals(time(last)) ? " at " + time(first)
+        return Optional.of(node + " logged this" + often + (time(first).equals(time(last)) ? " at " + time(first)
             : " from " + time(first) + " to " + time(last, first))).filter(any -> first.isKnown());
     }
 

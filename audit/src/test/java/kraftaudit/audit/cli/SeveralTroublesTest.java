@@ -1,0 +1,66 @@
+package kraftaudit.audit.cli;
+
+import static kraftaudit.audit.cli.CausesTest.assertHas;
+import static kraftaudit.audit.cli.CausesTest.audit;
+import static kraftaudit.audit.cli.CausesTest.first;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Where a screen has several nodes, logs or events, it says which one each sentence is about. */
+class SeveralTroublesTest {
+    /** The disk of node 1 was filled. After its restart, all three nodes were killed. */
+    @Test
+    void twoCausesAreToldInTheirOrder() throws Exception {
+        JsonNode audit = audit("src/test/causes/full-disk-then-all-killed.tar.xz");
+        assertHas(first(audit, "summary"), "node 1 halted, and then nodes 1, 2 and 3 were killed.");
+        assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Find out why Kafka was killed.");
+    }
+
+    @Test
+    void aStepForAnotherIncidentSaysSo() throws Exception {
+        assertHas(audit("src/test/causes/two-of-three-killed.tar.xz").get("plan").toString(),
+            "On node 1: Separately, check the host");
+    }
+
+    @Test
+    void anEmergencyPutsOffTheSearchForEarlierKills() throws Exception {
+        String plan = audit("src/test/crashes/restarted-before-the-copy.tar.xz").get("plan").toString();
+        assertHas(plan, "On node 2: Save the messages");
+        assertFalse(plan.contains("FOLLOW_UP"), plan);
+    }
+
+    @Test
+    void theLogsBeforeAndAfterANewFormatAreToldApart() {
+        String[] blocks = Ran.run("audit", "../samples/emergencies/formatted-again.tar.xz").flat().split("Cluster \\d of 2");
+        assertEquals(3, blocks.length);
+        assertHas(blocks[1], "09:21:35Z to", "This is the NEW log");
+        assertHas(blocks[2], "09:17:08Z to", "This is the OLD log");
+    }
+
+    @Test
+    void nobodyIsAskedForTheFoldersOfAnEmptyDisk() {
+        assertHas(Ran.run("audit", "src/test/crashes/replica-into-metadata-dir.tar.xz").flat(),
+            "partition folders of broker 13 (there are none on the disk)", "To learn more add each node's server.log");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, node 3", "3, its own listener"})
+    void aBrokerCanFailToLogInToItself(int broker, String peer, @TempDir Path folder) throws Exception {
+        String started = "[2026-12-28 17:15:40,000] INFO [KafkaRaftServer nodeId=" + broker + "] Kafka Server started "
+            + "(kafka.server.KafkaRaftServer)\n";
+        String failed = "[2026-12-28 17:15:49,907] ERROR [AddPartitionsToTxnManager broker=" + broker + "]Connection to node 3 "
+            + "(localhost/127.0.0.1:28063) failed authentication due to: Authentication failed during authentication due to "
+            + "invalid credentials with SASL mechanism SCRAM-SHA-256 (org.apache.kafka.clients.NetworkClient)\n";
+        Path log = Files.writeString(folder.resolve("server.log"), started + failed.repeat(5));
+        assertHas(Ran.run("logs", log.toString()).flat(),
+            "Node " + broker + " cannot log in to " + peer + ": invalid credentials");
+    }
+}
