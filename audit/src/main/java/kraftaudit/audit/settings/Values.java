@@ -21,7 +21,7 @@ final class Values {
     private static final List<String> NULL_IN_DUMP = List.of(Listener.ADVERTISED, Listener.BETWEEN_BROKERS, "log.dirs");
 
     /** Kafka looks up each word of these, so it accepts none that was withheld. */
-    private static final List<String> NAMES = List.of(Listener.BETWEEN_BROKERS, Listener.BROKER_PROTOCOL, Listener.PROTOCOLS,
+    private static final List<String> NAMES = List.of(Listener.BETWEEN_BROKERS, Listener.BROKER_PROTOCOL,
         Listener.CONTROLLER_NAMES, "early.start.listeners", "metrics.recording.level", "sasl.mechanism.inter.broker.protocol");
 
     private final ServerSettings settings;

@@ -49,7 +49,7 @@ public record Shape(String separators, List<String> entries) {
     private static final Shape PATHS = list("[^ =#;]+", "[^=#;]*[^ =#;/]/[^ =#;]*");
     private static final Shape LISTENERS = list(NAME + "://" + ADDRESS);
     private static final Map<String, Shape> SPECIAL = Map.of("listeners", LISTENERS, "advertised.listeners", LISTENERS,
-        "controller.quorum.voters", list("[+-]?[0-9]+@" + CONTROLLER),
+        "controller.quorum.voters", list("[+-]?[0-9]+@" + CONTROLLER + "@*"),
         "controller.quorum.bootstrap.servers", list(CONTROLLER),
         "listener.security.protocol.map",
         new Shape(",", PROTOCOLS.stream().map(protocol -> "[^ =]* *: *" + protocol).toList()),
@@ -111,7 +111,8 @@ public record Shape(String separators, List<String> entries) {
     public static String kept(String key, String written) {
         String value = REFERENCE.matcher(written.trim()).replaceAll(Matcher.quoteReplacement(UNKNOWN));
         if (value.equals(WITHHELD) || of(key).fits(value.replace(UNKNOWN, "0"))) {
-            return value;
+            // Kafka ignores an @ after the port of a voter.
+            return key.equals("controller.quorum.voters") ? value.replaceAll("@+(?=\\s*(,|$))", "") : value;
         }
         if (value.contains("${") || value.contains("{{")) {
             return UNKNOWN;
@@ -124,8 +125,22 @@ public record Shape(String separators, List<String> entries) {
             case "super.users" -> Stream.of(value.split(";")).anyMatch(user -> !user.isBlank() && !user.contains(":"));
             case "controller.quorum.voters" -> Stream.of(value.split(",")).map(String::trim)
                 .anyMatch(voter -> !voter.isEmpty() && !voter.matches("[+-]?[0-9]+@.*:[0-9]+@*"));
+            case "listener.security.protocol.map" -> lacksProtocol(value);
             default -> false;
         };
+    }
+
+    /** Kafka accepts any name in the map, and looks only at the last protocol that is given for it. */
+    private static boolean lacksProtocol(String map) {
+        Map<String, String> protocols = new LinkedHashMap<>();
+        for (String entry : map.split("\\s*,\\s*")) {
+            int colon = entry.lastIndexOf(':');
+            if (colon < 0) {
+                return true;
+            }
+            protocols.put(entry.substring(0, colon).trim(), entry.substring(colon + 1).trim().toLowerCase(Locale.ROOT));
+        }
+        return protocols.values().stream().anyMatch(protocol -> PROTOCOLS.stream().noneMatch(protocol::matches));
     }
 
     /** Whether a text is the mark for a value that was not kept. Listener names are compared in upper case. */
