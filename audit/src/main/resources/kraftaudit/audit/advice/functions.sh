@@ -168,6 +168,7 @@ all_verified() {
   done | sed 's/node//' | sort -nu)
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
   echo 'The repair is complete; start the nodes.'
+  echo 'Start them with the remaining steps of the plan, in order. Some of those steps may still have to prepare a node.'
 }
 
 # id_ranges 1 2 3 7 prints "1 to 3, 7".
