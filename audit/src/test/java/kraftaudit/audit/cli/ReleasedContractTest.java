@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.Archives;
@@ -44,6 +45,7 @@ class ReleasedContractTest {
         released.addAll(Files.readAllLines(RELEASED.resolve("fields-only-2e0bd51.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-153ded17.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-d8f5ca48.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-659087fd.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -92,10 +94,24 @@ class ReleasedContractTest {
         assertTrue(Ran.run("disk", stored("collect-d8f5ca48.tar.xz")).flat().contains("0 bytes of 13 MB"));
     }
 
+    /** The archives are of the sample, whose segments they only describe. */
     @Test
-    void aStoredCaseFolderIsVerifiedAgainstItsEvidence() throws Exception {
+    void theVerifiedLogEndsInArchivesOpen() throws Exception {
+        List<List<List<String>>> ends = new ArrayList<>();
+        for (String copies : List.of(stored("collect-659087fd.tar.xz"), "../samples/emergencies/power-loss.tar.xz")) {
+            ends.add(Ran.run("partitions", "--stopped", "--format", "csv", copies).csv().stream()
+                .map(row -> Stream.of("partition", "broker", "log_end", "best", "at_next_start").map(row::get).toList())
+                .toList());
+        }
+        assertFalse(ends.get(0).isEmpty());
+        assertEquals(ends.get(1), ends.get(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz"})
+    void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
-            String stored = archives.unpack(RELEASED.resolve("case-d8f5ca48.tar.gz")).path().toString();
+            String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
             Ran same = Ran.run("verify", stored, SAMPLE.toString());
             assertEquals(0, same.code(), same.out() + same.err());
             assertEquals(1, Ran.run("verify", stored, SAMPLE.resolve("node3").toString()).code());
@@ -111,7 +127,7 @@ class ReleasedContractTest {
 
     /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
     @ParameterizedTest
-    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz"})
+    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         Path today = folder.resolve("case");
         Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
