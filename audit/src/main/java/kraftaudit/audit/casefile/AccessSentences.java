@@ -1,9 +1,8 @@
 package kraftaudit.audit.casefile;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.words.Names;
@@ -40,19 +39,28 @@ public final class AccessSentences {
         return facts;
     }
 
-    /** The first few, beginning with those of principals that had no rule before. */
+    /** The most powerful few, and everybody who gained control of the cluster. */
     private static String rights(AccessSummary access, boolean gained) {
-        Set<String> newcomers = Set.copyOf(access.newcomers());
-        List<String> rights = access.changes().stream()
-            .filter(change -> change.principal().isPresent() && change.gains() == gained)
-            .sorted(Comparator.comparing(change -> !newcomers.contains(change.principal().orElseThrow())))
-            .map(change -> change.principal().orElseThrow() + " " + what(change)).distinct().toList();
+        List<AccessSummary.Change> changes = access.ranked().stream()
+            .filter(change -> change.principal().isPresent() && change.gains() == gained).toList();
+        List<String> rights = clauses(changes.stream());
         if (rights.isEmpty()) {
             return "Nobody.";
         }
-        int more = rights.size() - RIGHTS_NAMED;
-        return String.join("; ", rights.subList(0, Math.min(RIGHTS_NAMED, rights.size())))
-            + (more > 0 ? "; and " + Names.number(more) + " more, which access-changes.csv lists." : ".");
+        int control = gained ? clauses(changes.stream().filter(change -> change.power() == Power.CONTROL)).size() : 0;
+        int named = Math.min(Math.max(RIGHTS_NAMED, control), rights.size());
+        int more = rights.size() - named;
+        String first = String.join("; ", rights.subList(0, named));
+        if (more == 0) {
+            return first + ".";
+        }
+        boolean newcomers = gained && !access.newcomers().isEmpty();
+        return first + "; and " + Names.number(more) + " more, which access-changes.csv lists."
+            + (newcomers ? " New in this period: " + some(access.newcomers()) + "." : "");
+    }
+
+    private static List<String> clauses(Stream<AccessSummary.Change> changes) {
+        return changes.map(change -> change.principal().orElseThrow() + " " + what(change)).distinct().toList();
     }
 
     private static String some(List<String> principals) {

@@ -1,5 +1,6 @@
 package kraftaudit.audit.casefile;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,6 +14,7 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.AclChange;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.access.Resource;
 import kraftaudit.replay.cluster.Coverage;
 
 /**
@@ -40,6 +42,10 @@ public record AccessSummary(Optional<List<Acl>> atEnd, Set<String> atStart, List
         /** Whether it widens access: an ALLOW was added, or a DENY removed. */
         public boolean gains() {
             return change.acl().filter(acl -> acl.allows() == change.added()).isPresent();
+        }
+
+        Power power() {
+            return change.acl().map(Power::of).orElse(Power.LOOK);
         }
     }
 
@@ -69,6 +75,18 @@ public record AccessSummary(Optional<List<Acl>> atEnd, Set<String> atStart, List
             Coverage.Reason.IN_ZOOKEEPER);
         return analysis.coverage().within(highWatermark - 1, highWatermark).holes().stream()
             .noneMatch(hole -> hiding.contains(hole.reason()));
+    }
+
+    /**
+     * The changes, the most powerful right first. Among equals come first those for everybody, then those for more resources,
+     * then those of newcomers.
+     */
+    public List<Change> ranked() {
+        Set<String> newcomers = Set.copyOf(newcomers());
+        return changes.stream().sorted(Comparator.comparing(Change::power)
+            .thenComparing(change -> !change.principal().equals(Optional.of(Acl.EVERYBODY)))
+            .thenComparing(change -> change.change().acl().map(acl -> acl.resource().match()).orElse(Resource.Match.WITHOUT_ACL))
+            .thenComparing(change -> change.principal().filter(newcomers::contains).isEmpty())).toList();
     }
 
     /** Those who gained a right and had no ACL when the period began. */

@@ -54,8 +54,11 @@ public final class QuorumSentences {
         }
         String bounds = When.text(from) + " to " + When.text(until)
             + (cluster.period().isEmpty() ? " (all that the copies hold)" : "");
-        if (examined.size() == rows.size()) {
-            return bounds + ". The copies cover all of it.";
+        if (isBeforeCluster(rows.get(0))) {
+            bounds += ". The cluster wrote its first record at " + When.text(rows.get(0).until());
+        }
+        if (missing().isEmpty()) {
+            return bounds + (examined.size() == rows.size() ? ". The copies cover all of it." : ". The copies cover the rest.");
         }
         long covered = duration(examined);
         long all = Math.max(1, covered + duration(missing()));
@@ -69,7 +72,12 @@ public final class QuorumSentences {
     }
 
     private List<QuorumRow> missing() {
-        return rows.stream().filter(row -> row.facts().isEmpty()).toList();
+        return rows.stream().filter(row -> row.facts().isEmpty() && !isBeforeCluster(row)).toList();
+    }
+
+    /** A cluster that came from ZooKeeper is older than its first record. */
+    private boolean isBeforeCluster(QuorumRow row) {
+        return row.place() == Place.BEFORE_CLUSTER && cluster.report().analysis().migration().isEmpty();
     }
 
     private static long duration(List<QuorumRow> rows) {

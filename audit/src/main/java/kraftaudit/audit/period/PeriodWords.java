@@ -32,16 +32,23 @@ public final class PeriodWords {
             rows.add(List.of(When.text(stretch.from()), When.text(stretch.until()),
                 stretch.fromOffset().isEmpty() || stretch.untilOffset().orElse(0) <= stretch.fromOffset().getAsLong() ? ""
                     : stretch.fromOffset().getAsLong() + " to " + (stretch.untilOffset().getAsLong() - 1),
-                (stretch.extent() == Stretch.Extent.COVERED ? "covered" : stretch.isHeld() ? "PARTLY covered" : "NOT covered")
-                    + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
+                coverage(account, stretch) + (note(stretch).isEmpty() ? "" : ": " + note(stretch))));
         }
         return Optional.of(new PeriodSection(Words.cluster(account.analysis().cluster()) + ": the period", summary(account), rows,
             account.isWhole() ? "" : "Incidents, routine, the timeline and the tables of voters, changes and access are those of "
                 + "the period. Rules were applied to every file, and answers about the present come from the newest copies."));
     }
 
+    private static String coverage(PeriodAccount account, Stretch stretch) {
+        if (stretch.isHeld()) {
+            return stretch.extent() == Stretch.Extent.COVERED ? "covered" : "PARTLY covered";
+        }
+        return account.isBeforeCluster(stretch) ? "nothing to cover" : "NOT covered";
+    }
+
     private static String summary(PeriodAccount account) {
-        List<Stretch> missing = account.stretches().stream().filter(stretch -> !stretch.isHeld()).toList();
+        List<Stretch> missing = account.stretches().stream()
+            .filter(stretch -> !stretch.isHeld() && !account.isBeforeCluster(stretch)).toList();
         String period = account.isWhole() ? "the time from the first record to the last"
             : "the period" + account.period().given();
         if (missing.isEmpty() || missing.size() == account.stretches().size()) {
@@ -61,7 +68,7 @@ public final class PeriodWords {
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
             case GAP -> "no copy holds these records; " + stretch.net().map(PeriodWords::net)
                 .orElse("the net difference is unknown, as no checkpoint shows the state on one side");
-            case BEFORE_LOG -> stretch.untilOffset().orElseThrow() == 0 ? "before the first record of the cluster"
+            case BEFORE_LOG -> stretch.untilOffset().orElseThrow() == 0 ? "before the first record of the metadata log"
                 : "before the oldest record of this history";
             case AFTER_LOG -> "after the newest record of this history";
             case NO_LOG -> "no log could be examined";

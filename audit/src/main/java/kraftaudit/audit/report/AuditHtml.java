@@ -84,10 +84,12 @@ public final class AuditHtml {
         String ids = String.join(", ", clusters.stream().map(cluster -> PageOneHtml.name(cluster.report())).toList());
         page.begin(caseFile.name().map(name -> name + ": ").orElse("") + "KRaft audit of " + ids,
             caseFile.date().map(date -> "Audit of " + date).orElse(""));
-        new PageOneHtml(page, report, answers, clusters).write(caseFile, !files.isEmpty());
+        PageOneHtml pageOne = new PageOneHtml(page, answers, clusters);
+        pageOne.write(caseFile, !files.isEmpty());
         int contents = page.mark();
 
         TriageHtml.write(page, answers.triage());
+        pageOne.writeRest();
         HistoryHtml history = new HistoryHtml(page, answers, clusters);
         history.table();
         history.incidents();
@@ -127,7 +129,12 @@ public final class AuditHtml {
                 links.add("");
             }
         }
-        page.section("files", "The files of this folder").table(rows, links).close("section");
+        page.section("files", "The files of this folder").table(rows, links).element("h3", "How to check this folder");
+        page.prose("`kraft-audit verify FOLDER COPIES` names every file that was changed, removed or added, in this folder "
+            + "and in the copies; topic data is compared only by its length and its end. "
+            + "Add `--manifest-sha256` with the hash that the examiner noted, to rule out that all of it "
+            + "was rewritten. Without that program, run `sha256sum -c manifest.sha256` in this folder, and "
+            + "`sha256sum -c FOLDER/evidence.sha256` in the folder of the copies.").close("section");
     }
 
     /** @deprecated use {@link #render(AuditReport, List, CaseFile)} */

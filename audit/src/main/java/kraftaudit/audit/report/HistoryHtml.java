@@ -62,17 +62,9 @@ final class HistoryHtml {
         }
     }
 
-    /** The tables that are too long for page one. */
     void table() {
-        List<ClusterCase> longer = clusters.stream().filter(cluster -> {
-            List<QuorumLine> lines = QuorumLines.all(cluster.table());
-            return PageOneHtml.latest(lines).size() < lines.size();
-        }).toList();
-        if (longer.isEmpty()) {
-            return;
-        }
-        page.section("table", "The whole table");
-        for (ClusterCase cluster : longer) {
+        page.section("table", "Committed voters at every high watermark");
+        for (ClusterCase cluster : clusters) {
             heading(cluster);
             List<QuorumLine> lines = QuorumLines.all(cluster.table());
             lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
@@ -153,9 +145,7 @@ final class HistoryHtml {
                 continue;
             }
             Set<String> newcomers = Set.copyOf(access.newcomers());
-            List<AccessSummary.Change> shown = access.changes().stream()
-                .sorted(Comparator.comparing(change -> change.principal().filter(newcomers::contains).isEmpty()))
-                .limit(ACCESS_CHANGES).toList();
+            List<AccessSummary.Change> shown = access.ranked().stream().limit(ACCESS_CHANGES).toList();
             List<List<String>> rows = new ArrayList<>(List.of(List.of("who", "when", "change")));
             for (AccessSummary.Change change : shown) {
                 String who = change.principal().map(name -> name + (newcomers.contains(name) ? " (new)" : "")).orElse("unknown");
@@ -164,9 +154,9 @@ final class HistoryHtml {
             page.table("access", rows, List.of(), List.of());
             more(access.changes().size() - ACCESS_CHANGES, "access-changes.csv has them all");
         }
-        page.open("p", "small").text("\"New\" marks those who had no rule when the period began. A right that was granted and "
-            + "revoked within a time that is not covered leaves no trace. The log does not show who granted or used a right.")
-            .close("p");
+        page.open("p", "small").text("The most powerful rights come first. \"New\" marks those who had no rule when the "
+            + "period began. A right that was granted and revoked within a time that is not covered leaves no trace. The log "
+            + "does not show who granted or used a right.").close("p");
         page.close("section");
     }
 }

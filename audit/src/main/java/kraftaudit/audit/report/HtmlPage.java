@@ -37,12 +37,14 @@ final class HtmlPage {
         td:last-child { overflow-wrap: anywhere; }
         th { background: #eee; }
         td:first-child { white-space: nowrap; }
-        .prose td:first-child { white-space: normal; width: 45%; }
+        .open td:first-child { white-space: normal; width: 45%; }
         .access td:nth-child(2) { width: 13em; }
+        .diagnoses td:nth-child(2) { width: 34%; }
         .central { font-size: .86em; }
-        .central td:nth-child(2), .central td:nth-child(3) { white-space: nowrap; }
+        .central td:nth-child(2) { min-width: 6em; }
         .central td:nth-child(3) { font-weight: 600; }
         .central td:last-child { white-space: nowrap; }
+        .central td:nth-child(4) { min-width: 11em; }
         tr.not_examined { background: #f0f0f0; font-style: italic; }
         tr.undecided { color: #7a4f00; }
         tr.fail { background: #fdecee; color: #a4132a; }
@@ -54,22 +56,25 @@ final class HtmlPage {
         code { font: 13px/1.4 ui-monospace, "DejaVu Sans Mono", Menlo, Consolas, monospace; background: #f4f4f4; }
         figure { margin: 0; overflow-x: auto; }
         svg { max-width: 100%; height: auto; }
-        header dl { margin: .6rem 0 1rem; }
+        header dl { margin: .6rem 0; grid-template-columns: 10.2em minmax(0, 1fr); }
+        header h2 { margin-top: .6rem; border: 0; }
+        .checks { padding: 0 .8rem; margin: .6rem 0; border: 2px solid #1a1a1a; }
         @media screen and (max-width: 640px) {
           body { padding: .8rem; }
           thead { display: none; }
           tr { display: block; border: 1px solid #bbb; padding: .3rem .6rem; margin: .4rem 0; }
           th, td { display: block; border: 0; padding: .05rem 0; }
           td:first-child { font-weight: 600; white-space: normal; overflow-wrap: anywhere; }
-          .prose td:first-child, .access td:nth-child(2) { width: auto; }
+          .open td:first-child, .access td:nth-child(2), .diagnoses td:nth-child(2) { width: auto; }
           td:empty { display: none; }
           td[title]::before { content: attr(title) ": "; color: #555; }
           dl { display: block; }
           dt { margin-top: .3rem; }
           figure svg { max-width: none; width: 900px; }
         }
-        .signatures td { height: 2.3em; }
-        .signatures td:first-child { width: 8em; vertical-align: middle; }
+        .signatures { table-layout: fixed; }
+        .signatures td { height: 2.3em; vertical-align: middle; }
+        .signatures th:nth-child(odd) { width: 8em; }
         @page { size: A4; margin: 12mm 12mm 15mm;
           @bottom-right { content: "Page " counter(page) " of " counter(pages); font: 8pt sans-serif; } }
         @media print {
@@ -77,10 +82,18 @@ final class HtmlPage {
           h1 { font-size: 15pt; }
           h2 { font-size: 12pt; margin: 1.1rem 0 .3rem; }
           h3 { font-size: 10pt; margin: .7rem 0 .2rem; }
-          h4, code { font-size: 1em; }
+          h4 { font-size: 1em; }
+          code { font-size: .92em; line-height: 1; }
           th, td { padding: .12rem .35rem; }
-          header { break-after: page; }
-          header dl { margin: .4rem 0; }
+          header { break-after: page; height: 268mm; display: flex; flex-direction: column; overflow-wrap: anywhere; }
+          header > * { flex: none; }
+          header h2 { margin: .5rem 0 0; }
+          header dl, header p, .checks { margin: .25rem 0; }
+          .verdict { font-size: 1em; padding: .1rem .6rem; margin: .2rem 0; }
+          .clamped { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: var(--lines); overflow: hidden; }
+          /* What does not fit whole goes into a second column, which is not printed. */
+          header .spare { flex: 1 1 0; min-height: 0; display: flex; flex-flow: column wrap; overflow: hidden; }
+          .spare > * { width: 100%; }
           pre { font-size: 8pt; }
           nav { display: none; }
           article, tr, figure, .whole, .signatures { break-inside: avoid; }
@@ -166,12 +179,17 @@ final class HtmlPage {
 
     /** A paragraph, in which text between backticks is shown as code. */
     HtmlPage prose(String text) {
-        html.append("<p>").append(coded(text)).append("</p>\n");
-        return this;
+        return raw("<p>").coded(text).close("p");
     }
 
-    private static String coded(String text) {
-        return escaped(text).replaceAll("`([^`]+)`", "<code>$1</code>");
+    /** A sentence of ours, in which text between backticks is shown as code. */
+    HtmlPage coded(String text) {
+        return raw(escaped(text).replaceAll("`([^`]+)`", "<code>$1</code>"));
+    }
+
+    /** Opens an element of which only some lines are printed; the caller closes it. A screen shows all of it. */
+    HtmlPage clamped(String element, int lines) {
+        return raw("<" + element + " class=\"clamped\" style=\"--lines: " + lines + "\">");
     }
 
     HtmlPage link(String to, String text) {
@@ -207,7 +225,10 @@ final class HtmlPage {
         return table("", rows, links, List.of());
     }
 
-    /** @param rowClasses for each row after the header; none if missing */
+    /**
+     * @param tableClass with {@code prose}, the cells are sentences that can name commands
+     * @param rowClasses for each row after the header; none if missing
+     */
     HtmlPage table(String tableClass, List<List<String>> rows, List<String> links, List<String> rowClasses) {
         open("table", tableClass);
         html.append("<thead><tr>");
@@ -225,6 +246,8 @@ final class HtmlPage {
                 html.append('>');
                 if (j == 0 && !link.isEmpty()) {
                     link(link, rows.get(i).get(j));
+                } else if (tableClass.contains("prose")) {
+                    coded(rows.get(i).get(j));
                 } else {
                     text(rows.get(i).get(j));
                 }

@@ -43,7 +43,7 @@ final class MethodHtml {
             cluster.cluster().main().ifPresent(main -> proofs(cluster, main));
             Undecided undecided = answers.clusters().get(i).undecided();
             if (!undecided.things().isEmpty()) {
-                page.element("p", "Undecided: " + undecided.answer() + "; " + undecided.reason() + ".");
+                page.prose("Undecided: " + undecided.answer() + "; " + undecided.reason() + ".");
             }
         }
         periods.forEach(period -> period.write(page));

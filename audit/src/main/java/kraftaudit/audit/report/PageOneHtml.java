@@ -1,38 +1,60 @@
 package kraftaudit.audit.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import kraftaudit.audit.AuditReport;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.answers.ClusterAnswers;
+import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
+import kraftaudit.audit.quorum.ClusterIdWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Names;
 
-/** The first page of the HTML report, for a reader who may read nothing else. It prints what others have concluded. */
+/**
+ * The first page of the HTML report, for a reader who may read nothing else. It prints what others have concluded.
+ *
+ * <p>It is one printed page for any input: every text has a limit of lines, and the limits add up to less than the page. A text
+ * that may be longer is repeated later. The latest rows of the table are printed if there is room left for them.
+ */
 final class PageOneHtml {
-    /** What fits on the page. The rest follows on the next. */
     private static final int ROWS = 5;
-    private static final int FURTHER_DIAGNOSES = 3;
+    private static final int FURTHER_DIAGNOSES = 2;
     private static final int CAPTURES = 4;
+    private static final int CLUSTERS = 7;
+    /** A longer name would make the row of its signature higher. */
+    private static final int SIGNER = 24;
+    /** Letters that are sure to fit on a line of ordinary text. Other scripts than Latin take twice the room. */
+    private static final int LETTERS = 75;
+    private static final String VOTERS = "Committed voters";
+    private static final String CLUSTER_ID = "Cluster id check";
+
+    /**
+     * @param lines how many of them are printed on page one
+     * @param ours  whether it is a sentence of ours, which can name a command, rather than the names that users gave
+     */
+    private record Entry(String name, String text, int lines, boolean ours) {
+        boolean mayBeCut() {
+            return text.codePoints().map(letter -> letter < 0x250 ? 1 : 2).sum() > lines * LETTERS;
+        }
+    }
 
     private final HtmlPage page;
-    private final AuditReport report;
     private final Answers answers;
     private final List<ClusterCase> clusters;
+    private final List<Entry> cut = new ArrayList<>();
 
-    PageOneHtml(HtmlPage page, AuditReport report, Answers answers, List<ClusterCase> clusters) {
+    PageOneHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
         this.page = page;
-        this.report = report;
         this.answers = answers;
         this.clusters = clusters;
     }
@@ -52,66 +74,155 @@ final class PageOneHtml {
 
     /** @param inFolder whether the report is part of a case folder */
     void write(CaseFile caseFile, boolean inFolder) {
-        page.open("header");
-        page.element("h1", "Audit of a Kafka cluster's metadata log");
-        page.element("p", "Apache Kafka records its configuration and access rules in a log, on which a few servers must "
-            + "agree. These are the voters, also called controllers; every server, or node, has a number. This audit read "
-            + "copies of their files, without access to the running cluster.");
-        page.facts(scope(caseFile));
+        boolean single = clusters.size() == 1;
+        page.open("header").element("h1", "Audit of a Kafka cluster's metadata log");
+        page.clamped("h2", 1).text(single ? Words.cluster(clusters.get(0).report().clusterId())
+            : Names.count(clusters.size(), "cluster")).close("h2");
+        page.open("div", "checks");
+        limited(single ? checks(clusters.get(0)) : checksOfEach());
+        page.close("div");
         result();
-        for (int i = 0; i < clusters.size(); i++) {
-            cluster(i);
+        if (single) {
+            limited(facts(0));
         }
-        if (inFolder) {
-            page.element("h3", "How to check this folder");
-            page.prose("`kraft-audit verify FOLDER COPIES` names every file that was changed, removed or added, in this folder "
-                + "and in the copies; topic data is compared only by its length and its end. "
-                + "Add `--manifest-sha256` with the hash that the examiner noted, to rule out that all of it "
-                + "was rewritten. Without that program, run `sha256sum -c manifest.sha256` in this folder, and "
-                + "`sha256sum -c FOLDER/evidence.sha256` in the folder of the copies.");
+        page.open("div", "spare").open("p", "small").link("#table", "The committed voters at every high watermark follow after "
+            + "this page.").close("p");
+        if (single) {
+            page.open("div");
+            HistoryHtml.lines(page, latest(QuorumLines.all(clusters.get(0).table())));
+            page.close("div");
         }
-        page.table("signatures", List.of(List.of("", "name", "date", "signature"),
-            List.of("Examined by", caseFile.examiner().orElse(""), "", ""), List.of("Reviewed by", "", "", "")), List.of(),
-                List.of());
+        page.close("div");
+        limited(scope(caseFile));
+        page.open("p", "small").coded("Kafka records its configuration and access rules in a log, on which a few nodes must "
+            + "agree: the voters, also called controllers. This audit read copies of their files, not the running cluster."
+            + (inFolder ? " `kraft-audit verify` checks that this folder and the copies are unchanged." : "")).close("p");
+        String signer = caseFile.examiner().filter(name -> name.length() <= SIGNER).orElse("");
+        page.table("signatures", List.of(List.of("", "name", "date", "signature"), List.of("Examined by", signer, "", ""),
+            List.of("Reviewed by", "", "", "")), List.of(), List.of());
         page.close("header");
     }
 
-    private List<List<String>> scope(CaseFile caseFile) {
-        List<List<String>> facts = new ArrayList<>();
-        caseFile.name().ifPresent(name -> facts.add(List.of("Case", name)));
-        caseFile.examiner().ifPresent(examiner -> facts.add(List.of("Examiner", examiner)));
-        caseFile.date().ifPresent(date -> facts.add(List.of("Date", date.toString())));
-        List<String> captures = caseFile.captures();
-        if (!captures.isEmpty()) {
-            facts.add(List.of("Evidence", captures.size() <= CAPTURES ? String.join(", ", captures)
-                : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1)));
+    /** What page one has no room for: the texts that it may have cut, and the facts of each of several clusters. */
+    void writeRest() {
+        if (!cut.isEmpty()) {
+            page.section("in-full", "The longer entries of page one in full");
+            entries(cut, false);
+            page.close("section");
         }
-        facts.add(List.of("Audited with", Product.THIS.name() + " " + Product.THIS.version() + ", " + Rules.ALL.size()
-            + " rules" + (caseFile.options().isEmpty() ? "" : ", " + String.join(" ", caseFile.options()))
-            + ". Times that end in Z are UTC."));
+        for (int i = 0; clusters.size() > 1 && i < clusters.size(); i++) {
+            page.element("h2", Words.cluster(clusters.get(i).report().clusterId()));
+            entries(Stream.concat(checks(clusters.get(i)).stream(), facts(i).stream()).toList(), false);
+        }
+    }
+
+    private void limited(List<Entry> entries) {
+        entries.stream().filter(Entry::mayBeCut).forEach(cut::add);
+        entries(entries, true);
+    }
+
+    private void entries(List<Entry> entries, boolean limited) {
+        page.open("dl");
+        for (Entry entry : entries) {
+            page.inline("dt", entry.name());
+            if (limited) {
+                page.clamped("dd", entry.lines());
+            } else {
+                page.open("dd");
+            }
+            (entry.ours() ? page.coded(entry.text()) : page.text(entry.text())).close("dd");
+        }
+        page.close("dl");
+    }
+
+    private static List<Entry> checks(ClusterCase cluster) {
+        QuorumSentences sentences = new QuorumSentences(cluster);
+        return List.of(new Entry(VOTERS, sentences.voters(), 5, true), new Entry(CLUSTER_ID, sentences.clusterId(), 4, true));
+    }
+
+    /** Those that fail a check come first. */
+    private List<Entry> checksOfEach() {
+        List<Entry> entries = new ArrayList<>();
+        clusters.stream().sorted(Comparator.comparing(cluster -> !fails(cluster))).limit(CLUSTERS)
+            .forEach(cluster -> entries.add(new Entry("Cluster", name(cluster.report()) + ". " + CLUSTER_ID + ": "
+                + ClusterIdWords.result(cluster.table()) + ". " + VOTERS + ": " + new QuorumSentences(cluster).voters(), 4,
+                false)));
+        if (clusters.size() > 1) {
+            entries.add(new Entry("More", "The next pages have the period, the changes of access and the findings of "
+                + (clusters.size() > CLUSTERS ? "all " + clusters.size() + " clusters, with their checks." : "each cluster."), 2,
+                true));
+        }
+        return entries;
+    }
+
+    private static boolean fails(ClusterCase cluster) {
+        return ClusterIdWords.fails(cluster.table()) || !cluster.table().rows(QuorumRow.Result.FAIL).isEmpty();
+    }
+
+    private List<Entry> facts(int index) {
+        QuorumSentences sentences = new QuorumSentences(clusters.get(index));
+        List<FindingLine> findings = answers.clusters().get(index).findings();
+        List<Entry> facts = new ArrayList<>();
+        facts.add(new Entry("Period", sentences.period(), 3, true));
+        sentences.notCovered().ifPresent(times -> facts.add(new Entry("Not covered", times, 3, true)));
+        add(facts, AccessSentences.brief(clusters.get(index).access()), false, List.of(5, 2, 1));
+        facts.add(new Entry("Findings", findings.isEmpty() ? "none" : AnswersText.counts(findings), 1, true));
+        add(facts, AnswersText.examined(answers, index), true, List.of(2, 3, 1));
         return facts;
     }
 
+    /** @param lines the limit of each row that there can be */
+    private static void add(List<Entry> entries, List<List<String>> rows, boolean ours, List<Integer> lines) {
+        for (int i = 0; i < rows.size(); i++) {
+            entries.add(new Entry(rows.get(i).get(0), rows.get(i).get(1), lines.get(i), ours));
+        }
+    }
+
+    private static List<Entry> scope(CaseFile caseFile) {
+        List<Entry> facts = new ArrayList<>();
+        caseFile.name().ifPresent(name -> facts.add(new Entry("Case", name, 1, false)));
+        caseFile.examiner().ifPresent(examiner -> facts.add(new Entry("Examiner", examiner, 1, false)));
+        caseFile.date().ifPresent(date -> facts.add(new Entry("Date", date.toString(), 1, false)));
+        List<String> captures = caseFile.captures();
+        if (!captures.isEmpty()) {
+            facts.add(new Entry("Evidence", captures.size() <= CAPTURES ? String.join(", ", captures)
+                : captures.get(0) + " and " + (captures.size() - 1) + " more, up to " + captures.get(captures.size() - 1), 1,
+                false));
+        }
+        facts.add(new Entry("Audited with", Product.THIS.name() + " " + Product.THIS.version() + ", " + Rules.ALL.size()
+            + " rules" + (caseFile.options().isEmpty() ? "" : ", " + String.join(" ", caseFile.options()))
+            + ". Times that end in Z are UTC.", 2, false));
+        return facts;
+    }
+
+    /** The next page has every diagnosis in full. */
     private void result() {
         List<Diagnosis> diagnoses = answers.triage().diagnoses();
         page.open("div", "verdict " + answers.tone().map(Severity::word).orElse("good"));
-        page.open("p").inline("strong", answers.tone().map(PageOneHtml::sign).orElse("✓") + " Result: "
+        page.clamped("p", 3).inline("strong", answers.tone().map(PageOneHtml::sign).orElse("✓") + " Result: "
             + answers.triage().urgency().map(urgency -> meaning(urgency) + " ").orElse(""))
-            .text(answers.lead()).close("p");
-        if (clusters.stream().anyMatch(cluster -> new QuorumSentences(cluster).notCovered().isPresent())) {
-            page.open("p", "also").text("The copies do not cover the whole period. The result says nothing about the times "
-                + "under \"Not covered\".").close("p");
+            .coded(answers.lead()).close("p");
+        if (diagnoses.isEmpty()) {
+            Stream.of(new Entry("Result", answers.lead(), 3, true)).filter(Entry::mayBeCut).forEach(cut::add);
         }
+        page.open("div", "also");
         List<Diagnosis> further = diagnoses.stream().skip(1).limit(FURTHER_DIAGNOSES).toList();
         for (Diagnosis diagnosis : further) {
-            page.open("p", "also").inline("strong", diagnosis.urgency().label() + ": ").text(diagnosis.summary()).close("p");
+            page.clamped("p", 2).inline("strong", diagnosis.urgency().label() + ": ").coded(diagnosis.summary()).close("p");
+        }
+        List<String> notes = new ArrayList<>();
+        if (clusters.stream().anyMatch(cluster -> new QuorumSentences(cluster).notCovered().isPresent())) {
+            notes.add("The result says nothing about the times that are not covered.");
         }
         int more = diagnoses.size() - 1 - further.size();
         if (more > 0 || !answers.triage().plan().isEmpty()) {
-            page.open("p", "also").text("The next page has " + (more > 0 ? more + " more, " : "") + "the causes"
-                + (answers.triage().plan().isEmpty() ? "." : " and what to do.")).close("p");
+            notes.add("The next page has " + (more > 0 ? more + " more, " : "") + "the causes"
+                + (answers.triage().plan().isEmpty() ? "." : " and what to do."));
         }
-        page.close("div");
+        if (!notes.isEmpty()) {
+            page.element("p", String.join(" ", notes));
+        }
+        page.close("div").close("div");
     }
 
     /** What it says about the whole capture that its most urgent diagnosis has this urgency. */
@@ -126,32 +237,8 @@ final class PageOneHtml {
         };
     }
 
-    private void cluster(int index) {
-        ClusterCase cluster = clusters.get(index);
-        ClusterAnswers answered = answers.clusters().get(index);
-        QuorumSentences sentences = new QuorumSentences(cluster);
-        page.element("h2", Words.cluster(answered.clusterId()));
-        List<List<String>> facts = new ArrayList<>();
-        facts.add(List.of("Period", sentences.period()));
-        sentences.notCovered().ifPresent(times -> facts.add(List.of("Not covered", times)));
-        facts.add(List.of("Committed voters", sentences.voters()));
-        facts.add(List.of("Cluster id check", sentences.clusterId()));
-        facts.addAll(AccessSentences.brief(cluster.access()));
-        facts.add(List.of("Findings", answered.findings().isEmpty() ? "none" : AnswersText.counts(answered.findings())));
-        facts.addAll(AnswersText.examined(answers, index));
-        page.facts(facts);
-
-        List<QuorumLine> lines = QuorumLines.all(cluster.table());
-        List<QuorumLine> latest = latest(lines);
-        HistoryHtml.lines(page, latest);
-        if (latest.size() < lines.size()) {
-            page.open("p").link("#table", "All " + Names.number(lines.size()) + " rows follow under \"The whole table\".")
-                .close("p");
-        }
-    }
-
     /** The lines of page one. Those from before a new cluster had a metadata.version are left out, unless they show trouble. */
-    static List<QuorumLine> latest(List<QuorumLine> lines) {
+    private static List<QuorumLine> latest(List<QuorumLine> lines) {
         int first = Math.max(0, lines.size() - ROWS);
         while (first < lines.size() - 1 && isBootstrap(lines.get(first))) {
             first++;

@@ -101,7 +101,7 @@ final class RulesHtml {
     private void finding(Finding finding) {
         page.open("article", finding.severity().word(), "finding-" + ++number);
         page.open("p").inline("strong", PageOneHtml.sign(finding.severity()) + " " + finding.severity() + " ")
-            .link("#rule-" + finding.ruleId(), finding.ruleId()).text(" " + finding.message()).close("p");
+            .link("#rule-" + finding.ruleId(), finding.ruleId()).coded(" " + finding.message()).close("p");
         String where = Words.where(finding.where());
         if (!where.isEmpty()) {
             page.open("p", "small").text("Evidence: " + where).close("p");
@@ -122,6 +122,6 @@ final class RulesHtml {
                 .map(outcome -> outcome.rule().id() + " " + outcome.rule().title() + ".").toList();
             rows.add(List.of(String.join(" ", rules), why));
         }
-        page.table("prose", rows, List.of(), List.of());
+        page.table("open prose", rows, List.of(), List.of());
     }
 }

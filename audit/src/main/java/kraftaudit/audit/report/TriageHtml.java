@@ -18,21 +18,21 @@ final class TriageHtml {
             List<List<String>> rows = new ArrayList<>(List.of(List.of("urgency", "what is wrong", "why", "rules")));
             triage.diagnoses().forEach(diagnosis -> rows.add(List.of(diagnosis.urgency().label(), diagnosis.summary(),
                 diagnosis.cause(), English.list(diagnosis.rules()))));
-            page.table(rows, List.of());
+            page.table("diagnoses prose", rows, List.of(), List.of());
         }
         if (!triage.plan().isEmpty()) {
             page.element("h2", "What to do");
             page.open("ol");
             for (PlanStep step : triage.plan()) {
                 page.open("li");
-                page.element("p", step.text());
+                page.prose(step.text());
                 step.commands().forEach(command -> page.element("pre", command));
                 page.close("li");
             }
             page.close("ol");
         }
         if (triage.plan().stream().flatMap(step -> step.commands().stream()).anyMatch(NextCommand::needsPaths)) {
-            page.element("p", AnswersText.COPIES);
+            page.prose(AnswersText.COPIES);
         }
     }
 }

@@ -138,6 +138,18 @@ class CaseReportTest {
         assertFalse(pageOne.contains("This is proven") || pageOne.contains("No access rule was added"), pageOne);
     }
 
+    /** A cluster that was migrated had a life in ZooKeeper, of which its log shows nothing. */
+    @ParameterizedTest
+    @CsvSource({"reconfiguration, true", "migration-5-finalised, false"})
+    void theTimeBeforeANewClusterIsNoGap(String capture, boolean covered) throws IOException {
+        String pageOne = pageOne(html(capture, "--since", "2020-01-01"));
+        List<String> first = List.of(Files.readAllLines(written.resolve("coverage.csv")).get(1).split(","));
+        assertTrue(first.contains("BEFORE_LOG"), first::toString);
+        assertEquals(Boolean.toString(covered), first.get(1));
+        assertEquals(covered, !pageOne.contains("Not covered"), pageOne);
+        assertEquals(covered, !Files.readString(written.resolve("report.txt")).contains("NOT covered"));
+    }
+
     @Test
     void everyTableHasALinkAndEveryLinkAFile() throws IOException {
         String html = html("night-of-trouble", "--with-access", "--with-changes", "--with-state");

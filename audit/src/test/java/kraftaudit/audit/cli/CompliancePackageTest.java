@@ -174,7 +174,7 @@ class CompliancePackageTest {
             .forEach(n -> assertArrayEquals(plain.get(n), packed.get(n), n));
         String html = new String(packed.get("report.html"), StandardCharsets.UTF_8);
         assertEquals(new String(plain.get("report.html"), StandardCharsets.UTF_8),
-            html.replace("<dd>copies.zip</dd>", "<dd>lost-voter-change</dd>"), "only the name of the capture differs");
+            html.replace(">copies.zip</dd>", ">lost-voter-change</dd>"), "only the name of the capture differs");
         JsonNode input = new ObjectMapper().readTree(packed.get("manifest.json")).get("inputs").get(0);
         assertEquals(sha256(Files.readAllBytes(zip)), input.get("sha256Before").asText());
         assertEquals(sha256(Files.readAllBytes(zip)), input.get("sha256After").asText());

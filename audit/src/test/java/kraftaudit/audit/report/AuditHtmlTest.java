@@ -77,6 +77,7 @@ class AuditHtmlTest {
         String html = render(report, CaseFile.NONE);
         List<Element> elements = elements(html);
         assertSelfContained(elements);
+        assertFalse(html.replaceAll("(?s)<(pre|svg).*?</\\1>", "").contains("`"), "commands are set as code");
         List<Element> articles = elements.stream().filter(e -> e.getAttribute("id").startsWith("finding-")).toList();
         List<Finding> findings = report.clusters().size() == 1 ? report.findings()
             : Stream.concat(report.clusters().stream().flatMap(c -> c.findings().stream()), report.sharedFindings().stream())
@@ -84,7 +85,7 @@ class AuditHtmlTest {
         assertEquals(findings.size(), articles.size());
         for (int i = 0; i < findings.size(); i++) {
             String text = articles.get(i).getTextContent();
-            assertTrue(text.contains(Escape.text(findings.get(i).message()))
+            assertTrue(text.contains(Escape.text(findings.get(i).message()).replace("`", ""))
                 && text.contains(findings.get(i).severity().name()), text);
         }
         assertEquals(1, elements.stream().filter(e -> e.getTagName().equals("svg") && !e.getParentNode().getParentNode()
@@ -100,10 +101,9 @@ class AuditHtmlTest {
     void theCaseFirstAndTheDetailsLast() throws Exception {
         CaseFile caseFile = new CaseFile(Optional.of("Case 42 <b>"), Optional.of("A. Turing"), List.of("incident-42.tar.gz"));
         String html = render(report(Samples.folder("lost-voter-change")), caseFile);
-        List<String> order = List.of("Case 42 &lt;b&gt;</dd>", "A. Turing</dd>", "incident-42.tar.gz</dd>", "was lost",
-            "<dt>Committed voters</dt>", "6 notes", "</header>", "If you still want that voter change", "id=\"timeline\"",
-                ">held</th>",
-            "id=\"finding-1\"", "id=\"terms\"");
+        List<String> order = List.of("<dt>Committed voters</dt>", "<dt>Cluster id check</dt>", "was lost", "6 notes",
+            "Case 42 &lt;b&gt;</dd>", "A. Turing</dd>", "incident-42.tar.gz</dd>", ">signature</th>", "</table>\n</header>",
+            "If you still want that voter change", "id=\"timeline\"", ">held</th>", "id=\"finding-1\"", "id=\"terms\"");
         int at = 0;
         for (String part : order) {
             assertTrue(html.indexOf(part, at) >= at, part);
