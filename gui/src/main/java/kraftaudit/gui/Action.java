@@ -17,7 +17,7 @@ enum Action {
     LEFT(Page.LOOK, "move left", lanes(g -> g.pan(-0.1)), "A"),
     RIGHT(Page.LOOK, "move right", lanes(g -> g.pan(0.1)), "D"),
     EVERYTHING(Page.LOOK, "show everything", model(ClusterViewModel::fit), "0", "Home"),
-    SELECTION(Page.LOOK, "zoom to the selection", lanes(Gestures::fillWithSelection), "Z"),
+    SELECTION(Page.LOOK, "zoom to the measured range or the selection", lanes(Gestures::fill), "Z"),
     AXIS(Page.LOOK, "switch between time and high watermarks", model(ClusterViewModel::otherAxis), "T"),
     ENLARGE(Page.LOOK, "make the tables larger or smaller", view(CaptureView::enlargeTables), "B"),
     BACK(Page.LOOK, "go back to the previous view", model(ClusterViewModel::back), "Alt+Left", "Backspace"),
@@ -26,6 +26,7 @@ enum Action {
     PAGE_DOWN(Page.LOOK, "scroll the lanes down", view(v -> v.timeline().scrollPage(1)), "Page Down"),
 
     SEARCH(Page.FIND, "search for a topic, a time or any words", w -> w.tools().search(), "/", "G", "Ctrl+F"),
+    PLAN(Page.FIND, "read the whole plan", view(CaptureView::plan), "Shift+P"),
     WHOLE_CLUSTER(Page.FIND, "show the whole cluster again", view(v -> v.exploration().narrow(Scope.ALL)), "X"),
     NEXT_EVENT(Page.FIND, "next event", model(m -> m.showNeighbour(true, false)), "E"),
     PREVIOUS_EVENT(Page.FIND, "previous event", model(m -> m.showNeighbour(false, false)), "Shift+E"),

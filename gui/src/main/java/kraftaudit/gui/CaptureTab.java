@@ -34,11 +34,11 @@ import kraftaudit.replay.Status;
 /** The tab of one capture. It shows the progress of loading, then one of the clusters or why loading failed. */
 final class CaptureTab extends Tab {
     private final List<Path> paths;
-    private final WindowServices services;
     private final Consumer<Action> run;
     private final BorderPane content = new BorderPane();
     private final ReadOnlyObjectWrapper<Optional<CaptureView>> view = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ComboBox<String> clusters = new ComboBox<>();
+    private WindowServices services;
     private Palette palette = Palette.LIGHT;
     private double textScale = 1;
     private Optional<Loading> loading = Optional.empty();
@@ -128,6 +128,16 @@ final class CaptureTab extends Tab {
         load(Optional.empty(), kept.or(() -> session));
     }
 
+    WindowServices services() {
+        return services;
+    }
+
+    /** Audits the capture again, as that of nodes that were all stopped, or that may have been running. */
+    void stopped(boolean all) {
+        services = services.stopped(all);
+        reload();
+    }
+
     void cancel() {
         if (loading.isPresent()) {
             loading.get().giveUp();
@@ -169,6 +179,7 @@ final class CaptureTab extends Tab {
             return;
         }
         List<String> names = result.report().clusters().stream().map(CaptureTab::named).toList();
+        clusters.getSelectionModel().clearSelection();
         clusters.getItems().setAll(names);
         if (names.size() > 1) {
             Label cluster = new Label("Cluster");

@@ -53,8 +53,11 @@ import org.kordamp.ikonli.feather.Feather;
 /** The view of one cluster: the diagnoses and the details on the left, the timeline and the tables on the right. */
 final class CaptureView extends BorderPane implements Links {
     /** The part of the right side that the timeline takes: usually, and while the tables are large. */
-    private static final double TIMELINE = 0.62;
+    private static final double TIMELINE = 0.66;
     private static final double SMALL_TIMELINE = 0.2;
+    /** The part of the width for the diagnoses. On a small display, it leaves more than half of the window to the lanes. */
+    private static final double DIAGNOSES = 0.23;
+    private static final double PLAN_WIDTH = 1180;
 
     private final AuditReport report;
     private final Triage triage;
@@ -65,6 +68,7 @@ final class CaptureView extends BorderPane implements Links {
     private final OverviewStrip overview;
     private final Legend legend;
     private final FindingsPane findings;
+    private final StorySummary stories;
     private final SummaryPane summary;
     private final Tables tables;
     private final MomentPane moment;
@@ -105,7 +109,8 @@ final class CaptureView extends BorderPane implements Links {
         findings = new FindingsPane(new Entries(report, answers, exploration), gestures::fillWithSelection);
         String typed = NextCommand.paths(paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
             services.options());
-        summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, typed, this), exploration);
+        stories = new StorySummary(exploration, triage, typed, this);
+        summary = new SummaryPane(new Summaries(exploration, answers, ofCluster, stories, this), exploration);
         tables = new Tables(exploration, services, this);
         moment = new MomentPane(model, this::showRecord);
         drawer = new Drawer(new CursorStrip(explorer, model, button(Feather.TERMINAL, Action.DESCRIBE, run),
@@ -120,8 +125,10 @@ final class CaptureView extends BorderPane implements Links {
         });
         exploration.story().addListener((of, old, now) -> openTableOf(now));
         timeline.incidents(exploration.excerpt().get().incidents());
+        legend.incidents(exploration.excerpt().get().incidents());
         exploration.excerpt().addListener((of, old, now) -> {
             timeline.incidents(now.incidents());
+            legend.incidents(now.incidents());
             if (!now.scope().isAll() && !now.scope().equals(old.scope()) && drawer.section().follows()) {
                 boolean troubled = !now.episodes().isEmpty() || !now.diagnoses().isEmpty();
                 drawer.open(troubled ? Drawer.Section.PARTITIONS : Drawer.Section.CHANGES);
@@ -135,10 +142,10 @@ final class CaptureView extends BorderPane implements Links {
         picture.setMinSize(0, 0);
         timeline.setMinSize(0, 0);
         right = split(Orientation.VERTICAL, TIMELINE, picture, drawer);
-        SplitPane left = split(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.36 : 0.28, findings, summary);
+        SplitPane left = split(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.4 : 0.34, findings, summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0)));
-        setCenter(split(Orientation.HORIZONTAL, 0.3, left, right));
+        setCenter(split(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
     }
 
@@ -312,6 +319,17 @@ final class CaptureView extends BorderPane implements Links {
     public void rule(Rule rule) {
         ScrollPane page = Sheets.page("rule-page", Markdown.rendered(RulesReport.page(rule).orElse(rule.title())));
         services.sheets().show("rule", "Rule " + rule.id(), page, page);
+    }
+
+    @Override
+    public void plan() {
+        Paragraphs steps = new Paragraphs();
+        stories.steps(steps);
+        ScrollPane page = Sheets.page("plan-page", steps);
+        page.setPrefSize(Math.min(PLAN_WIDTH, getScene().getWidth() - 80), Region.USE_COMPUTED_SIZE);
+        page.prefViewportHeightProperty().bind(steps.heightProperty().add(2));
+        page.setMaxHeight(getScene().getHeight() - Sheets.AROUND);
+        services.sheets().show("plan", "What to do", page, page);
     }
 
     /** Gives the tables most of the height, or gives it back to the timeline. */

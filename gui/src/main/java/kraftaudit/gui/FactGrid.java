@@ -48,6 +48,11 @@ final class FactGrid {
         grid.add(value, 1, at, 2, 1);
     }
 
+    /** For a label, which has one font and so cannot set a command as code. */
+    static String unmarked(String sentence) {
+        return sentence.replaceAll("`([^`]+)`", "$1");
+    }
+
     /** A label that wraps. */
     static Label text(String words, String style) {
         Label label = new Label(CanvasPen.printable(words));

@@ -24,7 +24,9 @@ import kraftaudit.replay.health.Incident;
 /** One list of the diagnoses, with all that needs no attention folded below them. The arrow keys walk through all of it. */
 final class FindingsPane extends VBox {
     /** An entry has this many lines of its sentence. The details pane has all of it. */
-    private static final int LINES = 2;
+    private static final int LINES = 3;
+    /** For the first diagnosis and for folders. */
+    private static final int ALL_LINES = 8;
     /** Height of a line, in units of the size of its text. */
     private static final double LINE = 1.4;
 
@@ -152,6 +154,7 @@ final class FindingsPane extends VBox {
         Cell(Runnable enlarge) {
             setPrefWidth(0);
             getStyleClass().add("finding-cell");
+            WholeRows.hideIfCut(this);
             addEventFilter(MouseEvent.MOUSE_PRESSED, e -> {
                 if (isSelected() && !(getItem() instanceof Entry.Folder)) {
                     chosen(getItem());
@@ -185,28 +188,28 @@ final class FindingsPane extends VBox {
                 HBox head = new HBox(8, Paragraphs.badge(diagnosed.diagnosis().urgency()), FactGrid.text(words.when(), "small"));
                 head.setAlignment(Pos.CENTER_LEFT);
                 boolean leads = diagnosed.diagnosis() == entries.answers().triage().diagnoses().get(0);
-                lines.getChildren().addAll(head,
-                    leads ? sentence("See the headline above", "faint") : sentence(words.what(), "plain"));
+                lines.getChildren().addAll(head, sentence(words.what(), "plain", leads ? ALL_LINES : LINES));
             } else if (words.when().isEmpty()) {
-                lines.getChildren().add(sentence(words.what(), entry instanceof Entry.Heading ? "list-heading" : "faint"));
+                lines.getChildren().add(sentence(words.what(), entry instanceof Entry.Heading ? "list-heading" : "faint",
+                    ALL_LINES));
             } else {
-                lines.getChildren().addAll(sentence(words.what(), "plain"), FactGrid.text(words.when(), "small"));
+                lines.getChildren().addAll(sentence(words.what(), "plain", LINES), FactGrid.text(words.when(), "small"));
                 lines.setPadding(new Insets(0, 0, 0, 14));
             }
             setGraphic(lines);
         }
 
         /** A label that wraps at the width of the list. A cell would give it the height of one line. */
-        private Label sentence(String words, String style) {
-            Label label = new Label(CanvasPen.printable(words)) {
+        private Label sentence(String words, String style, int lines) {
+            Label label = new Label(CanvasPen.printable(FactGrid.unmarked(words))) {
                 @Override
                 protected double computePrefHeight(double width) {
-                    return Math.min(super.computePrefHeight(getPrefWidth()), getFont().getSize() * LINE * LINES);
+                    return Math.min(super.computePrefHeight(getPrefWidth()), getFont().getSize() * LINE * lines);
                 }
             };
             label.setWrapText(true);
             label.getStyleClass().add(style);
-            label.prefWidthProperty().bind(list.widthProperty().subtract(52));
+            label.prefWidthProperty().bind(list.widthProperty().subtract(42));
             return label;
         }
     }

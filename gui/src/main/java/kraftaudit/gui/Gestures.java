@@ -17,6 +17,7 @@ import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Row;
+import kraftaudit.audit.timeline.Viewport;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.LaneOrder;
 
@@ -101,7 +102,8 @@ final class Gestures {
                 pane.scrollBy(lastY - y);
                 pane.setCursor(Cursor.CLOSED_HAND);
             }
-            case RANGE -> pane.ranging(pressX, x);
+            case RANGE -> pane.measure(Optional.of(Measure.between(model.viewport().get(), pressX - TimelinePane.GUTTER,
+                x - TimelinePane.GUTTER)));
             case ROW -> pane.setCursor(Cursor.V_RESIZE);
             case NONE -> {
             }
@@ -119,14 +121,10 @@ final class Gestures {
         if (e.getButton() != MouseButton.PRIMARY) {
             return;
         }
-        if (done == Drag.RANGE) {
-            pane.rangingDone();
-        }
-        if (moved && done == Drag.RANGE) {
-            model.range(pressX - TimelinePane.GUTTER, x - TimelinePane.GUTTER);
-        } else if (moved && done == Drag.ROW) {
+        if (moved && done == Drag.ROW) {
             pane.lineAt(x, y).flatMap(Layout.Line::row).ifPresent(target -> pressedRow.ifPresent(row -> lanes.drop(row, target)));
         } else if (!moved && done != Drag.NONE) {
+            pane.measure(Optional.empty());
             clicked(x, y, e.getClickCount());
         }
     }
@@ -207,6 +205,14 @@ final class Gestures {
         }
         double cursor = model.cursor().get() == ClusterViewModel.NONE ? -1 : model.x(model.cursor().get());
         return cursor >= 0 && cursor <= pane.plotWidth() ? cursor : pane.plotWidth() / 2;
+    }
+
+    /** Zooms to the range that is marked on the ruler, or else to the selected item. */
+    void fill() {
+        Viewport view = model.viewport().get();
+        pane.measure().ifPresentOrElse(marked -> model.range(view.x(marked.from()), view.x(marked.to())),
+            this::fillWithSelection);
+        pane.measure(Optional.empty());
     }
 
     /** Zooms to the selected item, with a small margin. */

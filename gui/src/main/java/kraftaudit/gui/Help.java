@@ -6,6 +6,7 @@ import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TitledPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -18,12 +19,13 @@ import kraftaudit.audit.timeline.TimelineSvg;
 final class Help {
     private static final List<String[]> MOUSE =
         List.of(new String[] {"wheel", "zoom"}, new String[] {"drag", "move"},
-        new String[] {"drag on the ruler", "zoom to the range"}, new String[] {"wheel on the names", "scroll the lanes"},
+        new String[] {"drag on the ruler", "measure a range"}, new String[] {"wheel on the names", "scroll the lanes"},
         new String[] {"right click", "menu of actions"});
 
-    private static final int SIGNS_IN_A_ROW = 4;
-    /** Height of the title, the button and the margins of the sheet. */
-    private static final double AROUND = 150;
+    private static final List<Action> FIRST = List.of(Action.SEARCH, Action.PLAN, Action.VOTERS, Action.NEXT_FINDING,
+        Action.NEARER, Action.FARTHER, Action.SELECTION, Action.EVERYTHING, Action.AXIS, Action.WHOLE_CLUSTER);
+
+    private static final int SIGNS_IN_A_ROW = 6;
     private static final double WIDTH = 1290;
 
     private Help() {
@@ -32,13 +34,18 @@ final class Help {
     static void show(Sheets sheets, Palette palette) {
         GridPane mouse = grid("Mouse");
         MOUSE.forEach(line -> line(mouse, line[0], line[1]));
-        HBox columns = new HBox(32, new VBox(16, mouse, keys(Action.Page.LOOK), keys(Action.Page.LANES)),
-            new VBox(16, new HBox(32, keys(Action.Page.FIND), keys(Action.Page.REST)), signs(palette)));
-        ScrollPane scroll = new ScrollPane(columns);
+        GridPane first = grid("Ten keys to begin with");
+        FIRST.forEach(action -> line(first, action.keys(), action.words()));
+        TitledPane others = new TitledPane("All other keys", new HBox(32,
+            new VBox(16, keys(Action.Page.LOOK), keys(Action.Page.LANES)), keys(Action.Page.FIND), keys(Action.Page.REST)));
+        others.setId("other-keys");
+        others.setAnimated(false);
+        others.setExpanded(false);
+        ScrollPane scroll = new ScrollPane(new VBox(16, new HBox(64, first, mouse), signs(palette), others));
         scroll.setFitToWidth(true);
         scroll.setFocusTraversable(true);
         scroll.prefWidthProperty().bind(Bindings.min(WIDTH, sheets.pane().getScene().widthProperty().subtract(60)));
-        scroll.maxHeightProperty().bind(sheets.pane().getScene().heightProperty().subtract(AROUND));
+        scroll.maxHeightProperty().bind(sheets.pane().getScene().heightProperty().subtract(Sheets.AROUND));
         scroll.setAccessibleText("Keys and signs");
         sheets.show("help", "Keys and signs", scroll, scroll);
     }
@@ -66,7 +73,7 @@ final class Help {
     private static GridPane keys(Action.Page page) {
         GridPane grid = grid(page.title());
         for (Action action : Action.values()) {
-            if (action.page() == page) {
+            if (action.page() == page && !FIRST.contains(action)) {
                 line(grid, action.keys(), action.words());
             }
         }

@@ -8,6 +8,7 @@ import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Picture;
+import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.Status;
 
 /** The card at the pointer that describes the item under it. */
@@ -38,13 +39,15 @@ final class HoverCard extends VBox {
     /**
      * Shows an item beside a point.
      *
-     * @param time of its first record, -1 for none
+     * @param time  empty if the log has no times
+     * @param atEnd whether it reaches the end of the log, so that its own end is not known
      */
-    void show(Picture.Hit hit, long time, double x, double y) {
+    void show(Picture.Hit hit, Optional<Measure> time, boolean atEnd, double x, double y) {
         Item item = hit.item();
         String label = item.label().isEmpty() ? item.kind().words() : item.label();
         title.setText(CanvasPen.printable(item.kind() == Kind.VOTERS ? "Voters " + label : label));
-        when.setText(Digits.clock(time) + (item.isPlaced() ? "  " + hit.lane().where(item) : ""));
+        String place = item.isPlaced() ? hit.lane().where(item) : "";
+        when.setText(time.map(its -> times(item, its, atEnd) + "\n").orElse("") + place);
         where.setText(CanvasPen.printable(hit.row().name() + item.status().map(status -> " · " + status).orElse("")));
         meaning.setText(term(item).flatMap(Glossary::find).map(text -> text.replaceFirst("(?s)(?<=\\.) .*", "")).orElse(""));
         setVisible(true);
@@ -54,6 +57,15 @@ final class HoverCard extends VBox {
         double below = y + AWAY + getHeight();
         relocate(right > getParent().getLayoutBounds().getWidth() ? Math.max(0, x - AWAY - getWidth()) : x + AWAY,
             below > getParent().getLayoutBounds().getHeight() ? Math.max(0, y - AWAY - getHeight()) : y + AWAY);
+    }
+
+    private static String times(Item item, Measure time, boolean atEnd) {
+        String from = TimeWords.second((long) time.from());
+        if (item.kind().isMark()) {
+            return from;
+        }
+        return "from    " + from + "\nuntil   " + TimeWords.second((long) time.to()) + (atEnd ? ", where the log ends" : "")
+            + "\nlength  " + (atEnd ? "at least " : "") + TimeWords.lasted(time.length());
     }
 
     /** The word that a newcomer may not know. */

@@ -5,6 +5,9 @@ import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.VBox;
+import javafx.scene.paint.Color;
+import javafx.scene.shape.Rectangle;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
@@ -41,6 +44,12 @@ final class Icons {
             case UNPROVEN -> Look.PENDING;
             case LOST -> Look.LOST;
         }, palette);
+    }
+
+    /** The band of an incident, with its upper edge. */
+    static Node band(Look look, Palette palette) {
+        return new VBox(new Rectangle(SIZE, 3, Color.web(palette.stroke(look))),
+            new Rectangle(SIZE, SIZE - 3, Overlay.band(palette, look, true)));
     }
 
     /** A look as the timeline draws it. */

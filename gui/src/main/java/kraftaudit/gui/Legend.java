@@ -1,35 +1,43 @@
 package kraftaudit.gui;
 
+import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import javafx.geometry.Pos;
-import javafx.scene.control.Label;
+import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import kraftaudit.audit.timeline.Group;
+import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.gui.model.ClusterViewModel;
+import kraftaudit.replay.health.Incident;
 
-/** Explains the signs of the lanes that are open, unless words beside them say it already. */
+/** Explains the bands of the incidents, the strong colours, and the signs that have no words beside them. */
 final class Legend extends FlowPane {
     private static final Set<Look> SILENT = EnumSet.of(Look.PENDING, Look.PENDING_REMOVAL, Look.LOST, Look.UNPROVEN,
-        Look.OTHER_BRANCH, Look.GAP, Look.CHECKPOINT, Look.BOOTSTRAP, Look.STARTING_OR_STOPPING, Look.CHANGED, Look.LOST_CHANGE,
-        Look.STARTED, Look.STOPPED, Look.LOGGED_ERROR, Look.VIOLATION, Look.IRREGULAR, Look.NOTE);
+        Look.OTHER_BRANCH, Look.GAP, Look.CHECKPOINT, Look.STARTING_OR_STOPPING, Look.LOST_CHANGE, Look.STARTED, Look.STOPPED,
+        Look.LOGGED_ERROR, Look.VIOLATION, Look.IRREGULAR, Look.NOTE);
+    /** The bars that catch the eye. Each colour stands for several kinds, which the words on the bars tell apart. */
+    private static final Map<Look, String> STRONG = new EnumMap<>(Map.of(Look.FENCED, "fenced or below min ISR",
+        Look.LEADERLESS, "offline or emergency"));
     /** More items of one lane show no new sign. */
     private static final int ENOUGH = 10_000;
 
     private final ClusterViewModel model;
     private final Map<Lane, Set<Look>> byLane = new WeakHashMap<>();
     private Palette palette = Palette.LIGHT;
+    private List<Incident> incidents = List.of();
 
     Legend(ClusterViewModel model) {
-        super(14, 0);
+        super(12, 0);
         setMinHeight(USE_PREF_SIZE);
         this.model = model;
         getStyleClass().add("legend");
@@ -43,11 +51,24 @@ final class Legend extends FlowPane {
         fill();
     }
 
+    /** Sets the incidents that have a band. */
+    void incidents(List<Incident> shown) {
+        incidents = shown;
+        fill();
+    }
+
+    private static Look look(Lane lane, Item item) {
+        if (item.kind() == Kind.DAMAGE && lane.group() != Group.COPIES) {
+            return Look.LEADERLESS;
+        }
+        return item.kind() == Kind.UNDER_MIN_ISR ? Look.FENCED : Look.of(item, 0);
+    }
+
     private static Set<Look> looks(Lane lane) {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         // Every log begins with two records under the voters of the zero checkpoint, too narrow to see.
         lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
-            .map(item -> Look.of(item, 0)).filter(SILENT::contains).forEach(looks::add);
+            .map(item -> look(lane, item)).forEach(looks::add);
         return looks;
     }
 
@@ -62,12 +83,15 @@ final class Legend extends FlowPane {
             looks.remove(Look.PENDING);
         }
         getChildren().clear();
-        for (Look look : looks) {
-            Label words = new Label(TimelineSvg.words(look));
-            words.getStyleClass().add("small");
-            HBox sign = new HBox(6, Icons.sign(look, palette), words);
-            sign.setAlignment(Pos.CENTER_LEFT);
-            getChildren().add(sign);
-        }
+        incidents.stream().map(Overlay::look).distinct().sorted()
+            .forEach(look -> add(Icons.band(look, palette), look == Look.LEADERLESS ? "incident with outage or loss" : "incident"));
+        STRONG.keySet().stream().filter(looks::contains).forEach(look -> add(Icons.sign(look, palette), STRONG.get(look)));
+        looks.stream().filter(SILENT::contains).forEach(look -> add(Icons.sign(look, palette), TimelineSvg.words(look)));
+    }
+
+    private void add(Node picture, String meaning) {
+        HBox sign = new HBox(4, picture, FactGrid.text(meaning, "small"));
+        sign.setAlignment(Pos.CENTER_LEFT);
+        getChildren().add(sign);
     }
 }

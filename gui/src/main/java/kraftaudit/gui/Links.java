@@ -12,4 +12,7 @@ interface Links {
 
     /** Shows the page of a rule. */
     void rule(Rule rule);
+
+    /** Shows the plan on a sheet that is wide enough for its commands. */
+    void plan();
 }

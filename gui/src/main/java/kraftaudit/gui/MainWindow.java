@@ -262,7 +262,8 @@ final class MainWindow extends StackPane {
 
     /** Writes the whole audit into a new folder. */
     void exportCase(Path folder) {
-        CaseFolder writing = new CaseFolder(folder, tab().map(CaptureTab::paths).orElse(List.of()), services);
+        CaseFolder writing = new CaseFolder(folder, tab().map(CaptureTab::paths).orElse(List.of()),
+            tab().map(CaptureTab::services).orElse(services));
         status.setText("Writing " + folder + " …");
         background.execute(() -> {
             try {

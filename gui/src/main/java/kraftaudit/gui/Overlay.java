@@ -43,12 +43,19 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
         for (boolean narrow : new boolean[] {false, true}) {
             eachIncident((look, x, width) -> {
                 if (width <= SEEN == narrow) {
-                    Color strong = Color.web(palette.stroke(look));
-                    gc.setFill(Color.web(palette.background()).interpolate(strong, narrow ? 0.25 : 0.07));
+                    gc.setFill(band(palette, look, narrow));
                     gc.fillRect(x, TimelinePane.RULER, width, bottom - TimelinePane.RULER);
                 }
             });
         }
+    }
+
+    static Color band(Palette palette, Look look, boolean narrow) {
+        return Color.web(palette.background()).interpolate(Color.web(palette.stroke(look)), narrow ? 0.25 : 0.07);
+    }
+
+    static Look look(Incident incident) {
+        return !incident.offline().isEmpty() || incident.mayLoseData() ? Look.LEADERLESS : Look.IRREGULAR;
     }
 
     /** The upper edges of the bands, on the ruler. */
@@ -73,8 +80,7 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
             if (to >= 0 && from <= viewport.width()) {
                 double left = Math.max(0, Math.min(from - 2, viewport.width() - LEAST_BAND));
                 double right = Math.min(viewport.width(), Math.max(to, left + LEAST_BAND));
-                boolean grave = !incident.offline().isEmpty() || incident.mayLoseData();
-                band.draw(grave ? Look.LEADERLESS : Look.IRREGULAR, TimelinePane.GUTTER + left, right - left);
+                band.draw(look(incident), TimelinePane.GUTTER + left, right - left);
             }
         }
     }
@@ -155,6 +161,10 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
         gc.setLineDashes(dashed ? new double[] {5, 4} : new double[0]);
         pen.upright(x, 19, height);
         gc.setLineDashes();
+        badge(x, text, color);
+    }
+
+    private void badge(double x, String text, Color color) {
         double half = 6 + text.length() * 3.3;
         double middle = Math.max(TimelinePane.GUTTER + half - 8,
             Math.min(TimelinePane.GUTTER + model.viewport().get().width() + TimelinePane.MARGIN - half, x));
@@ -177,9 +187,20 @@ record Overlay(GraphicsContext gc, CanvasPen pen, ClusterViewModel model, Palett
         }
     }
 
-    /** The range that is being selected on the ruler. */
-    void range(double from, double to, double height) {
-        gc.setFill(Color.web(palette.stroke(Look.PENDING), 0.18));
-        gc.fillRect(Math.min(from, to), 0, Math.abs(to - from), height);
+    /** The range that is marked on the ruler, with its length above it. */
+    void measure(Measure marked, double bottom) {
+        Viewport viewport = model.viewport().get();
+        double from = TimelinePane.GUTTER + Math.max(0, viewport.x(marked.from()));
+        double to = TimelinePane.GUTTER + Math.min(viewport.width(), viewport.x(marked.to()));
+        if (to > from) {
+            Color accent = Color.web(palette == Palette.DARK ? "#58a6ff" : "#0969da");
+            gc.setFill(accent.deriveColor(0, 1, 1, 0.13));
+            gc.fillRect(from, 21, to - from, bottom - 21);
+            gc.setFill(accent);
+            gc.fillRect(from, 21, 1, bottom - 21);
+            gc.fillRect(to - 1, 21, 1, bottom - 21);
+            gc.fillRect(from, 21, to - from, 2);
+            badge((from + to) / 2, marked.words() + "  ·  Z zooms in", accent);
+        }
     }
 }

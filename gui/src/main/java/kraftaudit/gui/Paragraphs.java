@@ -13,7 +13,10 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.words.Names;
 import org.kordamp.ikonli.feather.Feather;
@@ -70,7 +73,7 @@ final class Paragraphs extends VBox {
 
     void text(String words, String style) {
         if (!words.isEmpty()) {
-            add(whole(words, style));
+            add(coded(words, style));
         }
     }
 
@@ -80,12 +83,28 @@ final class Paragraphs extends VBox {
         return label;
     }
 
+    /** Text in which what stands between backticks is set as code. */
+    static Region coded(String words, String style) {
+        String[] parts = CanvasPen.printable(words).split("`", -1);
+        if (parts.length == 1 || parts.length % 2 == 0) {
+            return whole(words, style);
+        }
+        TextFlow flow = new TextFlow();
+        for (int i = 0; i < parts.length; i++) {
+            Text part = new Text(parts[i]);
+            part.getStyleClass().addAll("words", style, i % 2 == 1 ? "mono" : "prose");
+            flow.getChildren().add(part);
+        }
+        flow.setMinSize(0, USE_PREF_SIZE);
+        return flow;
+    }
+
     /** A name beside its value. Nothing is added for an empty value. */
     void fact(String name, String value) {
         if (!value.isEmpty()) {
             Label label = whole(name, "small");
             label.getStyleClass().add("fact-name");
-            add(new HBox(6, label, whole(value, "plain")));
+            add(new HBox(6, label, coded(value, "plain")));
         }
     }
 

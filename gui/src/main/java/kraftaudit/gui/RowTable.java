@@ -212,6 +212,7 @@ final class RowTable<T> extends VBox {
         });
         table.setRowFactory(any -> {
             TableRow<T> row = new TableRow<>();
+            WholeRows.hideIfCut(row);
             row.itemProperty().addListener((of, old, now) ->
                 row.pseudoClassStateChanged(PseudoClass.getPseudoClass("grave"), now != null && grave.test(now)));
             row.setOnMouseClicked(e -> {
@@ -339,7 +340,7 @@ final class RowTable<T> extends VBox {
         follow(followed);
         String count = (arranged.size() < rows.all().size() ? Names.number(arranged.size()) + " of " : "")
             + (rows.all().isEmpty() ? "No " + noun : Names.count(rows.all().size(), noun));
-        note.setText(CanvasPen.printable(count + " " + rows.note()));
+        note.setText(CanvasPen.printable(count + " " + FactGrid.unmarked(rows.note())));
         empty.setText(rows.all().isEmpty() ? "" : "No row has this text.");
     }
 

@@ -49,9 +49,9 @@ final class SearchField extends TextField {
         this.left = left;
         this.background = background;
         setId("search");
-        setPromptText("Search: high watermark, topic, broker, time  ( / )");
+        setPromptText("Topic, time, high watermark (/)");
         setAccessibleText("Search: topic, partition, broker, principal, offset, time, voter, rule, record type or text");
-        setPrefColumnCount(24);
+        setPrefColumnCount(17);
         list.setId("results");
         list.setPrefWidth(720);
         list.setFixedCellSize(ROW);

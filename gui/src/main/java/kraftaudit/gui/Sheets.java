@@ -17,6 +17,9 @@ import javafx.scene.layout.VBox;
 
 /** Shows sheets over the window instead of dialogs, one at a time. Escape or a click next to the sheet closes it. */
 final class Sheets {
+    /** Height of the title, the buttons and the margins of a sheet. */
+    static final double AROUND = 150;
+
     private final ModalPane pane = new ModalPane();
     private Node focusBefore;
 

@@ -60,6 +60,9 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
             out.add(head);
             out.text(diagnosis.summary(), "strong");
         }
+        if (!triage.plan().isEmpty()) {
+            out.link(Action.PLAN.title(), links::plan);
+        }
         if (exploration.explorer().diagnoses().contains(diagnosis)) {
             partitionsLink(out, diagnosis.partitions().size());
         } else {
@@ -95,6 +98,10 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
     /** The audit has one plan for all diagnoses, since the order of its steps matters. */
     void plan(Paragraphs out) {
         out.heading("What to do");
+        steps(out);
+    }
+
+    void steps(Paragraphs out) {
         if (triage.plan().isEmpty()) {
             out.text("No action is needed.");
         } else if (triage.diagnoses().size() > 1) {

@@ -40,13 +40,12 @@ final class Summaries {
     private final StorySummary stories;
     private final Links links;
 
-    /** @param paths the audited PATHs, as the plan's commands need them */
-    Summaries(Exploration exploration, Answers answers, ClusterAnswers cluster, String paths, Links links) {
+    Summaries(Exploration exploration, Answers answers, ClusterAnswers cluster, StorySummary stories, Links links) {
         this.exploration = exploration;
         this.answers = answers;
         this.cluster = cluster;
         this.links = links;
-        stories = new StorySummary(exploration, answers.triage(), paths, links);
+        this.stories = stories;
     }
 
     Paragraphs write() {

@@ -12,7 +12,7 @@ import javafx.scene.layout.VBox;
 /** The details of what is selected, with a link to each of their sections above them. */
 final class SummaryPane extends VBox {
     private final Summaries summaries;
-    private final FlowPane sections = new FlowPane(12, 0);
+    private final FlowPane sections = new FlowPane(9, 0);
     private final ScrollPane scroll = new ScrollPane();
     private boolean due;
 

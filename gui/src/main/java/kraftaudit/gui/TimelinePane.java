@@ -15,6 +15,7 @@ import javafx.scene.paint.Color;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Ending;
 import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
@@ -39,10 +40,7 @@ final class TimelinePane extends Region {
     private Palette palette = Palette.LIGHT;
     private double textScale = 1;
     private boolean due;
-    /** The range that is being selected on the ruler, in pixels. */
-    private double rangeFrom;
-    private double rangeTo;
-    private boolean ranging;
+    private Optional<Measure> measure = Optional.empty();
     private int currentRow = -1;
     private Ending ending;
     private List<Incident> incidents = List.of();
@@ -201,15 +199,13 @@ final class TimelinePane extends Region {
 
     // ---- the range on the ruler ----
 
-    void ranging(double from, double to) {
-        ranging = true;
-        rangeFrom = from;
-        rangeTo = to;
-        redraw();
+    /** The range that is marked on the axis in view. */
+    Optional<Measure> measure() {
+        return measure.filter(marked -> marked.axis() == model.viewport().get().axis());
     }
 
-    void rangingDone() {
-        ranging = false;
+    void measure(Optional<Measure> marked) {
+        measure = marked;
         redraw();
     }
 
@@ -288,9 +284,7 @@ final class TimelinePane extends Region {
         overlay.cursor(model.cursor().get(), model.viewport().get().x(model.cursorPlace()), clock.isEmpty()
             ? Digits.grouped(model.cursor().get()) : clock,
             palette.text(), false, lanesEnd);
-        if (ranging) {
-            overlay.range(rangeFrom, rangeTo, height);
-        }
+        measure().ifPresent(marked -> overlay.measure(marked, lanesEnd));
         gc.restore();
     }
 
@@ -303,8 +297,12 @@ final class TimelinePane extends Region {
             return;
         }
         Item item = hit.get().item();
-        long time = model.whole().hasTimes() && item.isPlaced() ? (long) hit.get().lane().from(item, Axis.TIME) : -1;
-        card.show(hit.get(), time, x * textScale, y * textScale);
+        Lane lane = hit.get().lane();
+        Optional<Measure> time = Optional.empty();
+        if (model.whole().hasTimes() && item.isPlaced()) {
+            time = Optional.of(new Measure(Axis.TIME, lane.from(item, Axis.TIME), lane.to(item, Axis.TIME)));
+        }
+        card.show(hit.get(), time, item.offsetTo() >= model.whole().offsetTo(), x * textScale, y * textScale);
     }
 
     void hideCard() {

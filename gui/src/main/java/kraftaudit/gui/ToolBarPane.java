@@ -51,6 +51,7 @@ final class ToolBarPane extends ToolBar {
     private final Button help = button(Action.HELP, Feather.HELP_CIRCLE);
     private final SearchField search;
     private final ZoneMenu zone;
+    private final StoppedSwitch stopped = new StoppedSwitch();
     private Optional<CaptureView> followed = Optional.empty();
     private final ChangeListener<Viewport> axisFollows = (of, old, now) ->
         axis.selectToggle(now.axis() == Axis.OFFSET ? byOffset : byTime);
@@ -86,8 +87,8 @@ final class ToolBarPane extends ToolBar {
         export.getItems().add(item(Action.SAVE, "save-session"));
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        getItems().setAll(open, reload, back, forward, fit, new HBox(byOffset, byTime), search, gap, zone, filter, lanes,
-            export, theme, help);
+        getItems().setAll(open, reload, back, forward, fit, new HBox(byOffset, byTime), search, gap, stopped, zone, filter,
+            lanes, export, theme, help);
         follow(Optional.empty());
     }
 
@@ -139,6 +140,7 @@ final class ToolBarPane extends ToolBar {
         });
         followed = view;
         zone.follow(view);
+        stopped.follow(window.tab());
         boolean none = view.isEmpty();
         List.of(fit, byOffset, byTime, search, filter, lanes, export).forEach(control -> control.setDisable(none));
         reload.setDisable(window.tab().isEmpty());

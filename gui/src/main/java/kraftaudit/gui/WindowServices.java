@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -10,9 +11,10 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.gui.model.KeptNotes;
+import kraftaudit.replay.ReplayOptions;
 
 /**
- * What the tabs share.
+ * What a tab needs. It shares all of it with the others, until the user says whether its nodes were stopped.
  *
  * @param settings   how captures are read
  * @param options    the options of the command line that gave these settings, for the commands of the plan
@@ -25,6 +27,22 @@ import kraftaudit.gui.model.KeptNotes;
 record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimits limits,
                       Function<CaptureInput, AuditReport> audit, KeptNotes notes, Sheets sheets, Consumer<String> status,
                       Saver saver, Executor background, Executor queries) {
+    private static final String STOPPED = "--stopped";
+
+    /** The same with or without {@code --stopped}. */
+    WindowServices stopped(boolean all) {
+        ReplayOptions old = settings.options();
+        Pipe.Settings next = new Pipe.Settings(settings.profile(), settings.schemas(),
+            new ReplayOptions(all, old.highWatermark(), old.staticVoters()), settings.threads(), settings.logZones(),
+            settings.readsTextLogs());
+        List<String> words = new ArrayList<>(options);
+        words.removeIf(word -> word.equals(STOPPED) || word.startsWith(STOPPED + "="));
+        if (all) {
+            words.add(STOPPED);
+        }
+        return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries);
+    }
+
     /** Asks for a file, and writes it outside of the window's thread. */
     interface Saver {
         void save(String name, Supplier<byte[]> content);

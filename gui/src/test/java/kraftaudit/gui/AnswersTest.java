@@ -1,6 +1,7 @@
 package kraftaudit.gui;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -88,8 +89,8 @@ class AnswersTest {
     void aSplitIsDrawnOnBothSides() {
         opened.open("split-quorum");
         assertEquals(List.of("split: controllers 1 and 2", "split: controllers 3, 4 and 5"), redBars());
-        String window = opened.get(() -> Opened.words(opened.window()));
-        assertEquals(2, window.split("The quorum has split").length, "the headline stands once");
+        opened.shows("findings", "The quorum has split");
+        assertFalse(opened.words("summary").contains("The quorum has split"), "the banner and the list have it already");
     }
 
     @Test

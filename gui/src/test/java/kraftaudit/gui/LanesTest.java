@@ -216,7 +216,7 @@ class LanesTest extends LostVoterChange {
 
     @Test
     void aDoubleClickInTheListShowsAChangeLarge(FxRobot robot) {
-        robot.doubleClickOn("See the headline above");
+        robot.doubleClickOn(opened.get(() -> opened.window().lookup("#findings .badge")));
         opened.settle();
         Viewport view = model().viewport().get();
         assertTrue(view.from() > 50 && view.from() < 54 && view.to() > 58 && view.to() < 62, "offsets 54 to 57: " + view);

@@ -8,8 +8,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.application.Platform;
+import javafx.geometry.Dimension2D;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
+import javafx.stage.Screen;
 import javafx.stage.Stage;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.files.ArchiveLimits;
@@ -17,11 +19,11 @@ import kraftaudit.audit.files.TemporaryFolder;
 import kraftaudit.audit.timeline.Palette;
 
 /**
- * Draws the window with samples in both themes: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the tests, it needs no display.
+ * Draws the window in both themes and in the sizes that fit the screen: {@code gui/screenshots FOLDER [SAMPLE...]}. Like the
+ * tests, it needs no display.
  */
 public final class Screenshots {
-    private static final double WIDTH = 1366;
-    private static final double HEIGHT = 768;
+    private static final List<Dimension2D> SIZES = List.of(new Dimension2D(1366, 768), new Dimension2D(1920, 1080));
 
     private Screenshots() {
     }
@@ -48,18 +50,22 @@ public final class Screenshots {
             // Another test has started it.
         }
         Platform.setImplicitExit(false);
+        double screen = Screen.getPrimary().getBounds().getWidth();
         try (TemporaryFolder settings = TemporaryFolder.of(Path.of(System.getProperty("java.io.tmpdir")), "screenshots")) {
             for (String sample : List.of(args).subList(2, args.length)) {
                 for (Palette palette : Palette.values()) {
-                    Path file = folder.resolve(sample.replace('/', '-') + "-" + palette.name().toLowerCase(java.util.Locale.ROOT)
-                        + ".png");
-                    Files.write(file, picture(samples.resolve(sample), palette, settings.path().resolve("window.json")));
+                    for (Dimension2D size : SIZES.stream().filter(any -> any.getWidth() <= screen).toList()) {
+                        String name = sample.replaceFirst("^/", "").replace('/', '-') + "-"
+                            + palette.name().toLowerCase(java.util.Locale.ROOT) + (size == SIZES.get(0) ? "" : "-large");
+                        Files.write(folder.resolve(name + ".png"),
+                            picture(samples.resolve(sample), palette, size, settings.path().resolve("window.json")));
+                    }
                 }
             }
         }
     }
 
-    private static byte[] picture(Path sample, Palette palette, Path memory) throws Exception {
+    private static byte[] picture(Path sample, Palette palette, Dimension2D size, Path memory) throws Exception {
         AtomicReference<Stage> stage = new AtomicReference<>();
         AtomicReference<CaptureTab> tab = new AtomicReference<>();
         CountDownLatch loaded = new CountDownLatch(1);
@@ -67,7 +73,7 @@ public final class Screenshots {
             MainWindow window = new MainWindow(Pipe.Settings.defaults(), ArchiveLimits.DEFAULT, memory);
             window.theme(palette);
             stage.set(new Stage());
-            stage.get().setScene(new Scene(window, WIDTH, HEIGHT));
+            stage.get().setScene(new Scene(window, size.getWidth(), size.getHeight()));
             stage.get().show();
             tab.set(window.open(List.of(sample), Optional.empty(), Optional.empty()));
             ((BorderPane) tab.get().getContent()).centerProperty().addListener(any -> loaded.countDown());

@@ -155,8 +155,12 @@ class WindowTest extends LostVoterChange {
     }
 
     @Test
-    void draggingOnTheRulerLooksAtTheRange(FxRobot robot) {
+    void draggingOnTheRulerMeasuresARange(FxRobot robot) {
         robot.drag(screen(30, "no lane: the ruler"), MouseButton.PRIMARY).dropTo(screen(50, "no lane: the ruler"));
+        opened.settle();
+        assertEquals(20, opened.get(opened.view().timeline()::measure).orElseThrow().length());
+        assertEquals(70, model().viewport().get().to(), 1e-6, "the view stays");
+        robot.push(KeyCode.Z);
         opened.settle();
         assertEquals(30, model().viewport().get().from(), 0.5);
         assertEquals(50, model().viewport().get().to(), 0.5);

@@ -18,8 +18,9 @@ import kraftaudit.audit.English;
 public record Ending(Map<String, List<Last>> byRow) {
     /** No column. */
     public static final Ending NONE = new Ending(Map.of());
-    /** Enough for a few words, with the gap on their left. */
-    private static final double WIDTH = 142;
+    /** Enough for the heading, and for a few words, with the gap on their left. */
+    private static final double NARROWEST = 72;
+    private static final double WIDEST = 142;
     private static final double GAP = 8;
     private static final double MARK = 10;
     private static final double BAR = 18;
@@ -76,7 +77,14 @@ public record Ending(Map<String, List<Last>> byRow) {
 
     /** Width of the column with the gap on its left, in pixels; 0 if there is nothing in it. */
     public double width() {
-        return byRow.isEmpty() ? 0 : WIDTH;
+        return byRow.values().stream().mapToDouble(Ending::wanted).map(width -> Math.max(NARROWEST, Math.min(WIDEST, width)))
+            .max().orElse(0);
+    }
+
+    private static double wanted(List<Last> lasts) {
+        Item first = lasts.get(0).item();
+        String words = first.kind().isFinding() ? English.count(lasts.size(), "finding") : words(first);
+        return Math.ceil(left(lasts, Math.min(MARKS, lasts.size())) + Widths.of(words, Picture.LABEL_SIZE) + 2 * GAP);
     }
 
     private List<Last> of(Row row) {
@@ -101,7 +109,7 @@ public record Ending(Map<String, List<Last>> byRow) {
                 break;
             }
             double high = mark ? Math.min(MARK, height - 2) : Math.min(BAR, height - 2);
-            pen.shape(axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : WIDTH - GAP, high, look, item, 1);
+            pen.shape(axisEnd + left(lasts, i), y + (height - high) / 2, mark ? high : width() - GAP, high, look, item, 1);
             if (!mark && !folded) {
                 pen.text(axisEnd + GAP + 6, baseline, words(item), look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL,
                     Pen.Align.LEFT);
@@ -120,7 +128,7 @@ public record Ending(Map<String, List<Last>> byRow) {
             return words.length() <= MOST_LETTERS ? words : Integer.toString(partitions.count());
         }
         return item.fact() instanceof Fact.Epoch epoch && epoch.leader().isPresent() ? "leader " + epoch.leader().getAsInt()
-            : Widths.fitted(item.label(), Picture.LABEL_SIZE, WIDTH - GAP - 8);
+            : Widths.fitted(item.label(), Picture.LABEL_SIZE, WIDEST - GAP - 8);
     }
 
     /** The item at a distance from the end of the axis, in pixels. */
@@ -135,7 +143,7 @@ public record Ending(Map<String, List<Last>> byRow) {
         boolean mark = item.kind().isMark();
         return IntStream.range(0, mark ? Math.min(MARKS, lasts.size()) : lasts.size())
             .filter(i -> lasts.get(i).item().equals(item))
-            .mapToObj(i -> new double[] {left(lasts, i), mark ? MARK : WIDTH - GAP}).findFirst();
+            .mapToObj(i -> new double[] {left(lasts, i), mark ? MARK : width() - GAP}).findFirst();
     }
 
     private static double left(List<Last> lasts, int index) {

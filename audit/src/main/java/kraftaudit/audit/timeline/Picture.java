@@ -5,6 +5,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.audit.words.Zone;
 
 /**
@@ -298,16 +299,27 @@ public record Picture(Timeline timeline, Layout layout, Viewport viewport, doubl
                 loud(text, left, room, baseline, nextLeft);
                 return;
             }
-            String fitted = Widths.fitted(text, LABEL_SIZE, room);
-            boolean counts = look == Look.EPOCH || look == Look.NEXT_EPOCH;
-            if (counts && fitted.length() < text.length()) {
-                // The number says more than the first letters of the words.
-                String number = item.fact() instanceof Fact.Epoch epoch ? Integer.toString(epoch.epoch()) : "";
-                fitted = Widths.of(number, LABEL_SIZE) <= room ? number : "";
+            Optional<String> brief = Widths.of(text, LABEL_SIZE) <= room ? Optional.of(text) : brief();
+            if (brief.isEmpty()) {
+                String fitted = Widths.fitted(text, LABEL_SIZE, room);
+                brief = Optional.of(fitted.length() > 6 ? fitted : "");
             }
-            if (!fitted.isEmpty() && (fitted.length() == text.length() || fitted.length() > 6 || counts)) {
-                write(left, baseline, fitted, look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL, Pen.Align.LEFT);
+            double width = Widths.of(brief.get(), LABEL_SIZE);
+            // A short word may use the margins of its bar.
+            if (width > 0 && width <= room + 6) {
+                write(Math.min(left, left + (room - width) / 2), baseline, brief.get(),
+                    look.isDotted() ? Pen.Type.LABEL_ON_DOTS : Pen.Type.LABEL, Pen.Align.LEFT);
             }
+        }
+
+        /** What says more than the first letters of the label; empty if nothing does. */
+        private Optional<String> brief() {
+            if (item.fact() instanceof Fact.Epoch epoch) {
+                return Optional.of(Integer.toString(epoch.epoch()));
+            } else if (item.fact() instanceof Fact.Voters voters) {
+                return Optional.of(voters.ids().stream().map(String::valueOf).collect(Collectors.joining(",")));
+            }
+            return item.kind() == Kind.SILENCE ? Optional.of(item.kind().words()) : Optional.empty();
         }
 
         private void write(double x, double baseline, String text, Pen.Type type, Pen.Align align) {

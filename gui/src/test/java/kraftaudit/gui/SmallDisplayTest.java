@@ -1,0 +1,102 @@
+package kraftaudit.gui;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Cell;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Axis;
+import kraftaudit.audit.timeline.Item;
+import kraftaudit.audit.timeline.Kind;
+import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.words.TimeWords;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/** What can be read in a window of 1366 by 768 pixels. */
+@ExtendWith(ApplicationExtension.class)
+class SmallDisplayTest {
+    private static final double WIDTH = 1366;
+
+    @TempDir
+    Path folder;
+    private Opened opened;
+
+    @Start
+    void start(Stage stage) {
+        opened = Opened.empty(stage, folder.resolve("window.json"), Rules::check, WIDTH, 768);
+    }
+
+    private boolean auditedAsStopped() {
+        return opened.model().report().cluster().options().stopped();
+    }
+
+    @Test
+    void theSwitchAuditsOneTabAsStoppedAndItsWholePlanCanBeRead() {
+        opened.open("emergencies/power-loss.tar.xz");
+        assertFalse(auditedAsStopped());
+        opened.run(((ButtonBase) opened.node("stopped"))::fire);
+        opened.until(() -> opened.window().view().isPresent());
+        assertTrue(auditedAsStopped());
+        assertTrue(opened.get(opened.view().timeline()::plotWidth) > WIDTH / 2);
+
+        opened.run(() -> Action.PLAN.run(opened.window()));
+        ScrollPane plan = (ScrollPane) opened.node("plan-page");
+        opened.until(() -> plan.getViewportBounds().getHeight()
+            >= Math.min(600, plan.getContent().getLayoutBounds().getHeight()));
+        String steps = opened.words("plan");
+        assertTrue(steps.contains("power-loss.tar.xz --stopped"), steps);
+        assertFalse(steps.contains("`"), steps);
+
+        opened.run(opened.window().sheets()::close);
+        opened.open("lost-voter-change");
+        assertFalse(auditedAsStopped(), "what is known about one capture says nothing about the next");
+    }
+
+    @Test
+    void noRowAndNoHintIsCut() {
+        opened.open("split-quorum");
+        opened.until(() -> !opened.window().lookupAll(".table-row-cell:selected").isEmpty());
+        List<String> cut = opened.get(() -> opened.window().lookupAll(".table-row-cell").stream().map(row -> (Cell<?>) row)
+            .filter(row -> row.isVisible() && !row.isEmpty() && row.getOpacity() > 0 && row.getLayoutY() < -4).map(Opened::words)
+            .toList());
+        assertEquals(List.of(), cut);
+        TextField search = (TextField) opened.node("search");
+        assertTrue(opened.get(() -> {
+            Text hint = new Text(search.getPromptText());
+            hint.setFont(search.getFont());
+            return hint.getLayoutBounds().getWidth() < search.getWidth() - 2 * search.getPadding().getLeft();
+        }));
+        Region tools = opened.window().tools();
+        assertTrue(opened.get(() -> tools.prefWidth(-1)) <= WIDTH);
+    }
+
+    @Test
+    void theCardOfASpanHasItsEndAndLength() {
+        opened.open("lost-voter-change");
+        Item first = opened.lane("epochs").items().stream().filter(item -> item.kind() == Kind.EPOCH).findFirst().orElseThrow();
+        TimelinePane pane = opened.view().timeline();
+        opened.run(() -> {
+            pane.model().axis(Axis.OFFSET);
+            pane.model().fit();
+            Layout.Line line = pane.picture().layout().lines().stream()
+                .filter(any -> any.row().filter(row -> row.name().equals("epochs")).isPresent()).findFirst().orElseThrow();
+            pane.showCard(TimelinePane.GUTTER + pane.model().x(20), pane.rulerHeight() + line.y() + line.height() / 2);
+        });
+        String card = opened.words("card");
+        assertTrue(card.contains(TimeWords.second(first.timestampTo()))
+            && card.contains(TimeWords.lasted(first.timestampTo() - first.timestampFrom())), card);
+    }
+}
