@@ -90,7 +90,7 @@ class FindsTest {
         Path log = capture.resolve("node2/__cluster_metadata-0");
         Files.delete(log.resolve("00000000000000000000.log"));
         Files.write(log.resolve("quorum-state"), NodeFiles.quorumStateV1(1, 1, -1, Optional.empty()));
-        assertTrue(run(0, "timeline", capture).contains("epoch 1 · leader 1"));
+        assertTrue(run(0, "timeline", capture).contains("Controller 1 leads epoch 1"));
         assertTrue(run(1, "audit", "--details", capture).contains("1 by quorum-state of node2 (epoch 1)"));
     }
 

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 final class CollectCommand implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
 
     @Option(names = "--logs", paramLabel = "FOLDER", description = "also take Kafka's text logs, except the request log")

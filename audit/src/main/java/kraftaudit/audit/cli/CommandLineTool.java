@@ -169,9 +169,11 @@ public final class CommandLineTool {
                 root.addSubcommand(name, command(name));
             }
         }
-        if (args.contains("--help") || args.contains("-h")) {
+        if (args.contains("--help")) {
             root.getSubcommands().forEach(CommandLineTool::tellFormats);
             HelpLayout.applyTo(root);
+        } else if (args.contains("-h")) {
+            HelpLayout.applyShortTo(root);
         }
         root.getSubcommands().values().forEach(command -> connect(command, bytes, terminal));
         return answering(root, out, err);

@@ -72,7 +72,7 @@ final class CompletionCommand implements Callable<Integer> {
     @Option(names = "--copies", paramLabel = "PATH", arity = "0..*",
         description = "print the names of the copies below these PATHs")
     private List<Path> copies = List.of();
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
     @Spec
     private CommandSpec spec;

@@ -30,7 +30,7 @@ final class GuiCommand implements Callable<Integer> {
     private Optional<String> at = Optional.empty();
     @Option(names = "--session", paramLabel = "FILE", description = "open a session that the window saved")
     private Optional<Path> session = Optional.empty();
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
@@ -22,6 +23,9 @@ final class HelpLayout {
     /** In the footer of a command, this line and the indented ones below it are the examples. */
     private static final String EXAMPLES = "Examples:";
 
+    private static final Style SCREEN = new Style(false, 80);
+    private static final int FIRST_EXAMPLES = 3;
+
     private HelpLayout() {
     }
 
@@ -36,6 +40,37 @@ final class HelpLayout {
         sections.put("moments", HelpLayout::moments);
         sections.put("notes", help -> lines(notes(help.commandSpec())));
         line.setHelpSectionMap(sections).setHelpSectionKeys(List.copyOf(sections.keySet()));
+    }
+
+    /** The layout for {@code -h}, which fits on one screen. */
+    static void applyShortTo(CommandLine line) {
+        Map<String, IHelpSectionRenderer> sections = Map.of("short", HelpLayout::brief);
+        line.setHelpSectionMap(sections).setHelpSectionKeys(List.of("short"));
+    }
+
+    private static String brief(Help help) {
+        CommandSpec command = help.commandSpec();
+        Page page = new Page(SCREEN);
+        (help.synopsisHeading() + help.synopsis(0)).lines().forEach(line -> page.line(0, 7, line));
+        page.blank().line(0, 0, String.join(" ", help.description().strip().split("\\R")).replaceFirst("(?<=\\.) [A-Z-].*", ""));
+        page.blank().line(0, 0, EXAMPLES);
+        // An example is typed as it stands, so it is not wrapped.
+        examples(command).stream().limit(FIRST_EXAMPLES).map(line -> line.strip().replaceFirst(" {2,}.*", "").replace("%%", "%"))
+            .forEach(example -> page.command(2, example));
+        page.blank();
+        if (command.subcommands().isEmpty()) {
+            for (OptionGroup group : OptionGroup.values()) {
+                List<String> names = group.options(command).stream().map(OptionSpec::longestName).toList();
+                if (!names.isEmpty()) {
+                    page.line(0, 2, group.title() + ": " + String.join(" ", names));
+                }
+            }
+            return page.blank().line(0, 0, command.qualifiedName() + " --help explains them.").toString();
+        }
+        commands(page, command, CommandGroup.START).blank();
+        Stream.of(CommandGroup.values()).filter(group -> group != CommandGroup.START)
+            .forEach(group -> page.line(0, 2, group.title() + ": " + String.join(", ", group.commands())));
+        return page.blank().line(0, 0, "kraft-audit --help and kraft-audit COMMAND --help have everything.").toString();
     }
 
     /** The examples of a command, indented. */
@@ -66,20 +101,23 @@ final class HelpLayout {
     }
 
     private static String commands(Help help) {
-        Map<String, CommandLine> commands = help.commandSpec().subcommands();
-        if (commands.isEmpty()) {
+        if (help.commandSpec().subcommands().isEmpty()) {
             return "";
         }
         Page page = new Page(Style.PLAIN);
         for (CommandGroup group : CommandGroup.values()) {
-            page.line(0, 0, group.title() + ":");
-            for (String name : group.commands()) {
-                String summary = commands.get(name).getCommandSpec().usageMessage().header()[0];
-                page.command(2, String.format("%-12s%s", name, summary));
-            }
-            page.blank();
+            commands(page, help.commandSpec(), group).blank();
         }
         return page.toString();
+    }
+
+    private static Page commands(Page page, CommandSpec root, CommandGroup group) {
+        page.line(0, 0, group.title() + ":");
+        for (String name : group.commands()) {
+            String summary = root.subcommands().get(name).getCommandSpec().usageMessage().header()[0];
+            page.command(2, String.format("%-12s%s", name, summary));
+        }
+        return page;
     }
 
     private static String options(Help help) {

@@ -16,7 +16,7 @@ import picocli.CommandLine;
     description = {"", "Prints the man page, in the language of man(7).", ""},
     footer = {"", "Examples:", "  kraft-audit man | man -l -", "  kraft-audit man > /usr/local/share/man/man1/kraft-audit.1"})
 final class ManCommand implements Callable<Integer> {
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
     @Spec
     private CommandSpec spec;

@@ -41,7 +41,7 @@ final class OutputOptions {
     @Option(names = {"-v", "--verbose"}, description = "say on stderr what was found and how long it took")
     private boolean verbose;
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
 
     private Terminal terminal = Terminal.NONE;

@@ -23,7 +23,7 @@ final class SchemaCommand implements Callable<Integer> {
         description = "${COMPLETION-CANDIDATES}; captures is for audit --each, outages for changes --outages, quorum for "
             + "voters --table, manifest and recovery for the manifest.json of audit and recover")
     private String name;
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "this help")
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;
     @Spec
     private CommandSpec spec;

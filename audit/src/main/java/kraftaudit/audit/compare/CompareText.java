@@ -1,6 +1,10 @@
 package kraftaudit.audit.compare;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +26,6 @@ import kraftaudit.audit.report.Words;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
 
 /** {@code compare} as text: which copy to recover from, then where the copies agree and where they part. */
 public final class CompareText {
@@ -57,7 +60,7 @@ public final class CompareText {
         }
         page.heading("Where the copies agree and where they diverge");
         if (cluster.copies().size() < 2) {
-            page.line(2, 4, "only one copy: there is nothing to compare it with");
+            page.line(2, 4, "There is only one copy, so there is nothing to compare.");
         }
         partings(page, comparison.pairs());
         cluster.branches().forEach(branch -> together(page, cluster, branch, comparison));
@@ -97,22 +100,25 @@ public final class CompareText {
             });
         }
         partings.values().forEach(parting -> {
-            page.line(Page.Mark.BAD, "DIVERGED", 2, 6,
-                " at offset " + parting.offset() + ": " + String.join(", ", parting.lowCopies()) + " from "
-                + String.join(", ", parting.highCopies()));
-            page.line(6, 8, String.join(", ", parting.lowCopies()) + ": " + side(parting.low()));
-            page.line(6, 8, String.join(", ", parting.highCopies()) + ": " + side(parting.high()));
+            page.line(Page.Mark.BAD, "DIVERGED", 2, 4, " at offset " + parting.offset() + ":");
+            side(page, parting.lowCopies(), parting.low());
+            side(page, parting.highCopies(), parting.high());
         });
+    }
+
+    static String names(Collection<String> copies) {
+        return English.and(copies.stream().sorted().toList());
     }
 
     private record Parting(long offset, PairOfCopies.Side low, PairOfCopies.Side high, TreeSet<String> lowCopies,
         TreeSet<String> highCopies) {
     }
 
-    private static String side(PairOfCopies.Side side) {
-        return "epoch " + side.epoch() + (side.leader().isPresent() ? " of leader " + side.leader().getAsInt() : "")
-            + (side.timestamp() >= 0 ? ", " + Times.shown(side.timestamp()) : "")
-            + side.place().map(place -> ", " + Words.place(place)).orElse("");
+    private static void side(Page page, Collection<String> copies, PairOfCopies.Side side) {
+        page.line(4, 6, names(copies) + (copies.size() == 1 ? " continues" : " continue") + " in epoch " + side.epoch()
+            + (side.leader().isPresent() ? " under leader " + side.leader().getAsInt() : "")
+            + (side.timestamp() >= 0 ? ", at " + Times.shown(side.timestamp()) : "") + ".");
+        side.place().ifPresent(place -> page.line(6, 8, Words.place(place)));
     }
 
     /** Compares each copy of a branch with the longest one. */
@@ -142,35 +148,34 @@ public final class CompareText {
             }
         }
         if (same.size() > 1) {
-            page.line(2, 6, same.stream().sorted().collect(Collectors.joining(", ")) + " hold the same log, which ends at "
-                + branch.held().endOffset());
+            page.line(2, 4, names(same) + " hold the same log, which ends at " + branch.held().endOffset() + ".");
         }
         shorter.forEach(pair -> {
             boolean oneLonger = pair.one().equals(longest);
-            page.line(2, 6, (oneLonger ? pair.other() : pair.one()) + " is an earlier state of " + longest + ": it ends at "
-                + (oneLonger ? pair.otherEnd() : pair.oneEnd()) + ", " + English.count(pair.ahead(), "record") + " short"
-                + (pair.aheadMs().isPresent() ? " and " + ProofText.seconds(pair.aheadMs().getAsLong()) + " earlier" : "")
-                + (cluster.options().stopped() ? "" : "; it was copied earlier, or its node was behind"));
+            page.line(2, 4, (oneLonger ? pair.other() : pair.one()) + " agrees with " + longest + ", but ends at "
+                + (oneLonger ? pair.otherEnd() : pair.oneEnd()) + ", " + English.count(pair.ahead(), "record")
+                + (pair.aheadMs().isPresent() ? " and " + ProofText.seconds(pair.aheadMs().getAsLong()) : "") + " earlier."
+                + (cluster.options().stopped() ? "" : " It was copied earlier, or its node was behind."));
         });
         if (earlier > 0) {
-            page.line(2, 6, "the history of " + longest + " includes " + English.count(earlier, "earlier copy"));
+            page.line(2, 4, "The history of " + longest + " includes " + English.count(earlier, "earlier copy") + ".");
         }
         List<String> bare = branch.copies().stream()
             .filter(name -> cluster.copy(name).filter(copy -> copy.held().isEmpty()).isPresent()).sorted().toList();
         apart.removeAll(bare);
         if (!bare.isEmpty()) {
-            page.line(2, 6, String.join(", ", bare) + (bare.size() == 1 ? " holds" : " hold") + " checkpoints and no log");
+            page.line(2, 4, names(bare) + (bare.size() == 1 ? " holds" : " hold") + " checkpoints and no log.");
         }
         if (!apart.isEmpty()) {
-            page.line(2, 6, String.join(", ", apart) + (apart.size() == 1 ? " shares" : " share") + " no offset with " + longest);
+            page.line(2, 4, names(apart) + (apart.size() == 1 ? " shares" : " share") + " no offset with " + longest + ".");
         }
     }
 
     private static void odd(Page page, Comparison comparison) {
         comparison.pairs().forEach(pair -> pair.unequal()
-            .ifPresent(unequal -> page.line(Page.Mark.BAD, "UNEQUAL", 2, 6, " " + pair.one() + " and "
+            .ifPresent(unequal -> page.line(Page.Mark.BAD, "UNEQUAL", 2, 4, ": " + pair.one() + " and "
             + pair.other() + " have different bytes somewhere in offsets " + unequal.from() + " to " + (unequal.to() - 1)
-            + ", although offsets and epochs are equal: no legal history explains it")));
+            + ", although offsets and epochs are equal. Kafka cannot have written that.")));
         for (Comparison.ClaimedTwice twice : comparison.claimed()) {
             page.line(Page.Mark.ODD, "NODE " + twice.nodeId(), 2, 6,
                 (twice.oneDirectory() ? " has several copies of one directory here: "
@@ -180,39 +185,62 @@ public final class CompareText {
                 .collect(Collectors.joining(", ")));
         }
         comparison.cluster().branches().stream().filter(branch -> branch.apart() && !branch.held().isEmpty())
-            .forEach(branch -> page.line(2, 6,
-            branch.copies().stream().sorted().collect(Collectors.joining(", "))
-            + ": no shared offset shows whether its records from "
-                + branch.held().startOffset() + " to " + (branch.held().endOffset() - 1) + " are on the main branch"));
+            .forEach(branch -> page.line(2, 4, "No shared offset shows whether the records " + branch.held().startOffset()
+                + " to " + (branch.held().endOffset() - 1) + " of " + names(branch.copies()) + " are on the main branch."));
         Words.tiedByIdOnly(comparison.cluster()).ifPresent(line -> page.line(2, 6, line));
     }
 
     // ---- branches ----
 
     private static void content(Page page, BranchContent content, List<Transition> changes) {
-        String copies = content.branch().copies().stream().sorted().collect(Collectors.joining(", "));
+        String copies = names(content.branch().copies());
         page.heading((content.branch().main() ? "Main branch (" + copies + ")" : "Branch of " + copies) + " from offset "
-            + content.from()
-            + ": " + English.count(content.records(), "record") + (content.branch().main() ? "" : ", " + content.status()
-            + (content.status() != Status.PROVEN && content.proven() > 0 ? ", the first " + content.proven() + " PROVEN" : "")));
-        page.line(2, 4, content.counts().entrySet().stream().map(e -> e.getValue() + " " + e.getKey())
+            + content.from() + ": " + English.count(content.records(), "record") + status(content));
+        page.line(2, 4, "By type: " + content.counts().entrySet().stream().map(e -> e.getValue() + " " + e.getKey())
             .collect(Collectors.joining(", ")));
-        int shown = 0;
-        for (BranchContent.Notable record : content.notable()) {
-            if (shown++ < SHOWN) {
-                String what = changes.stream().filter(c -> c.offset() == record.at().offset()).findFirst()
-                    .map(c -> VoterChangesText.what(c.change())).orElse(record.payload());
-                page.line(2, 6, "offset " + record.at().offset() + ", epoch " + record.at().epoch() + ", "
-                    + Times.shown(record.at().timestamp()) + ": "
-                    + record.type() + " " + what);
-                page.line(6, 8, place(record.copy(), record.at()));
-            }
+        for (BranchContent.Notable record : content.notable().stream().limit(SHOWN).toList()) {
+            String what = changes.stream().filter(c -> c.offset() == record.at().offset()).findFirst()
+                .map(c -> VoterChangesText.what(c.change())).orElseGet(() -> what(record));
+            page.line(2, 6, "Offset " + record.at().offset() + " (epoch " + record.at().epoch() + ", "
+                + Times.shown(record.at().timestamp()) + "): " + what);
+            page.line(6, 8, Words.place(record.at().place()));
         }
         long more = Math.max(0, content.notable().size() - SHOWN) + content.left();
         if (more > 0) {
             page.line(2, 6, English.count(more, "more record") + " of this kind");
         }
         content.unread().forEach(line -> page.line(2, 6, line));
+    }
+
+    private static String status(BranchContent content) {
+        if (content.branch().main()) {
+            return "";
+        }
+        return switch (content.status()) {
+            case PROVEN -> ", proven";
+            case LOST -> ", lost";
+            case UNPROVEN -> content.proven() > 0 ? ", " + content.proven() + " of them proven" : ", not proven";
+        };
+    }
+
+    /** An election in words, and any other record as {@code dump} shows it. */
+    private static String what(BranchContent.Notable record) {
+        String asDumped = record.type() + " " + record.payload();
+        if (!record.type().equals("LEADER_CHANGE")) {
+            return asDumped;
+        }
+        try {
+            JsonNode election = new ObjectMapper().readTree(record.payload());
+            return !election.has("leaderId") ? asDumped : "controller " + election.get("leaderId") + " was elected. It lists "
+                + "the voters " + voterIds(election.path("voters")) + ", and got the votes of "
+                + voterIds(election.path("grantingVoters")) + ".";
+        } catch (JsonProcessingException undecoded) {
+            return asDumped;
+        }
+    }
+
+    private static String voterIds(JsonNode voters) {
+        return numbers(voters.findValues("voterId").stream().map(JsonNode::asInt).sorted().toList());
     }
 
     private static String place(String copy, RecordAt at) {
@@ -232,16 +260,16 @@ public final class CompareText {
                     + place(created.copy(), created.at()));
             }
         }
-        page.line(2, 6, "brokers store data under the topic id that they were given; data under the other id is orphaned once "
-            + "its branch is given up");
+        page.line(2, 6, "Brokers store data under the topic id that they were given. Data under the other id is orphaned once "
+            + "its branch is given up.");
     }
 
     // ---- one id, several histories ----
 
     private static void unrelated(Page page, Comparison.Unrelated shared) {
         page.heading("One cluster id, " + shared.histories().size() + " histories");
-        page.line(2, 6, "cluster id " + shared.clusterId()
-            + " belongs to histories that share no record; each is compared on its own");
+        page.line(2, 6, "Cluster id " + shared.clusterId()
+            + " belongs to histories that share no record. Each is compared on its own.");
         for (Comparison.Told told : shared.histories()) {
             page.line(6, 8, String.join(", ", told.folders()) + ": last epoch "
                 + (told.lastEpoch() < 0 ? "none" : told.lastEpoch()) + ", log end "
@@ -249,12 +277,12 @@ public final class CompareText {
         }
         for (Comparison.Told told : shared.histories()) {
             shared.histories().stream().filter(other -> other != told && !told.votersGoneTo(other).isEmpty()).forEach(other ->
-                page.line(Page.Mark.BAD, "ONLY HOLDER", 2, 6, ": the voters "
+                page.line(Page.Mark.BAD, "ONLY HOLDER", 2, 6, ": The voters "
                     + numbers(told.votersGoneTo(other)) + " of the history in " + String.join(", ", told.folders())
                     + " have a different history here (" + String.join(", ", other.folders())
-                    + "): their log was lost, or they were formatted again; the records up to "
+                    + "). Their log was lost, or they were formatted again. The records up to "
                     + told.endOffset() + " are only in " + String.join(", ", told.folders())
-                    + ", and the end of an observer's log does not prove that they were committed"));
+                    + ", and the end of an observer's log does not prove that they were committed."));
         }
     }
 

@@ -23,67 +23,68 @@ final class RecoveryText {
         Recovery recovery = comparison.recovery();
         page.heading("Which copy to recover from");
         if (recovery.best().isEmpty()) {
-            page.line(2, 4, "no copy holds a record or a checkpoint");
+            page.line(2, 4, "No copy holds a record or a checkpoint.");
             return;
         }
         Recovery.Ranked best = recovery.best().get();
-        page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 6,
-            recommended(recovery, best, comparison.cluster().series())
-            + (recovery.equals().isEmpty() ? "" : "; as good: " + String.join(", ", recovery.equals())));
+        page.line(best.holdsProven() ? Page.Mark.GOOD : Page.Mark.BAD, best.copy(), 2, 4,
+            recommended(recovery, best, comparison.cluster().series()));
         proven(page, recovery, best);
         voters(page, recovery);
         if (comparison.cluster().conflict()) {
-            page.line(Page.Mark.BAD, "CONFLICT", 2, 6,
-                ": branches that exclude each other are both proven, so every choice gives up committed records; the quorum was "
-                + "split, or files were edited or formatted again");
+            page.line(Page.Mark.BAD, "CONFLICT", 2, 4, ": Branches that exclude each other are both proven, so every choice "
+                + "gives up committed records. The quorum was split, or files were edited or formatted again.");
         }
         recovery.rest().ifPresent(rest -> rest(page, rest));
         givenUp(page, comparison, best);
-        recovery.ranking().stream().filter(Recovery.Ranked::longerButOlder)
-            .forEach(copy -> page.line(Page.Mark.BAD, "WRONG CHOICE", 2, 6, ": "
-            + copy.copy() + " is longer (" + copy.endOffset() + ") but of epoch " + copy.lastEpoch() + ", below epoch "
-            + best.lastEpoch() + " of "
-            + best.copy() + "; the epoch decides first, as in a vote"));
+        recovery.ranking().stream().filter(Recovery.Ranked::longerButOlder).forEach(copy -> page.line(Page.Mark.BAD,
+            "WRONG CHOICE", 2, 4, ": " + copy.copy() + " has a longer log (" + copy.endOffset() + "), but its epoch "
+            + copy.lastEpoch() + " is older than epoch " + best.lastEpoch() + " of " + best.copy()
+            + ". As in an election, the epoch counts first."));
         page.blank();
         ranking(page, recovery, comparison.cluster());
     }
 
     private static String recommended(Recovery recovery, Recovery.Ranked best, Series series) {
-        boolean first = recovery.ranking().get(0).copy().equals(best.copy());
         Recovery.Ranked ahead = recovery.ranking().get(0);
-        String why = first ? ": last epoch " + best.lastEpoch() + ", log end " + best.endOffset()
-            + "; no copy has a later epoch, or a longer log in that epoch"
-            : ": last epoch " + best.lastEpoch() + ", log end " + best.endOffset() + "; " + ahead.copy() + " is ahead of it at ("
-            + ahead.lastEpoch() + ", "
-                + ahead.endOffset() + ") but " + (!series.isCurrent(ahead.copy()) ? "is from an earlier capture"
-                    : ahead.holdsProven() ? "its node is not a voter" : "lacks proven records");
-        return best.role() == Recovery.Role.OBSERVER
-            ? why + ". Its node is not a controller; `kraft-audit recover` writes log directories for controllers from it" : why;
+        String text = " ends at offset " + best.endOffset() + " in epoch " + best.lastEpoch() + ". ";
+        if (ahead.copy().equals(best.copy())) {
+            text += "No copy has a later epoch, or a longer log in that epoch.";
+        } else {
+            text += ahead.copy() + " goes on to offset " + ahead.endOffset() + " in epoch " + ahead.lastEpoch() + ", but "
+                + (!series.isCurrent(ahead.copy()) ? "is from an earlier capture."
+                    : ahead.holdsProven() ? "its node is not a voter." : "lacks proven records.");
+        }
+        if (best.role() == Recovery.Role.OBSERVER) {
+            text += " Its node is not a controller, but `kraft-audit recover` writes log directories for controllers from it.";
+        }
+        List<String> equals = recovery.equals();
+        return equals.isEmpty() ? text : text + " " + English.and(equals) + (equals.size() == 1 ? " is" : " are") + " as good.";
     }
 
     private static void proven(Page page, Recovery recovery, Recovery.Ranked best) {
         if (recovery.provenEnd() == 0) {
-            page.line(2, 6, "nothing is proven committed in this capture, so no copy can be said to hold all of it");
+            page.line(2, 4, "No record is proven committed, so it is not known whether any copy holds all that was committed.");
         } else if (best.holdsProven()) {
-            page.line(2, 6, "it holds every record that is proven committed; they are all below " + recovery.provenEnd()
-                + (best.dead() > 0 ? "; from offset " + best.deadFrom().orElse(0) + " on it leaves the main branch" : ""));
+            page.line(2, 4, "It holds every record that is proven committed, up to high watermark " + recovery.provenEnd() + "."
+                + (best.dead() > 0 ? " It leaves the main branch at offset " + best.deadFrom().orElse(0) + "." : ""));
         } else {
-            page.line(Page.Mark.BAD, "INCOMPLETE", 2, 6, ": no copy holds every record that is proven committed; " + lacks(best));
+            page.line(Page.Mark.BAD, "INCOMPLETE", 2, 4, ": No copy holds every record that is proven committed. This one lacks "
+                + lacks(best) + ".");
         }
     }
 
     private static void voters(Page page, Recovery recovery) {
         Optional<VoterSet> set = recovery.lastProven().flatMap(VoterSpan::voters);
         if (set.isEmpty()) {
-            page.line(2, 6, "no voters are proven, so nobody can say whether a majority of them is here");
+            page.line(2, 4, "The voters are not proven, so it is not known whether a majority of them is here.");
             return;
         }
-        int voters = recovery.present().size() + recovery.missing().size();
-        page.line(2, 6, "of the last proven voters (" + Words.ids(set.get()) + "), " + recovery.present().size() + " of " + voters
-            + " have a copy here"
-            + (recovery.missing().isEmpty() ? "" : " (missing: " + ids(recovery.missing()) + ")") + "; a majority is "
-            + set.get().majority()
-            + (recovery.majorityHere() ? "" : ": a voter that is not here may hold committed records that no copy has"));
+        String here = recovery.missing().isEmpty() ? "Each has a copy here."
+            : "There are copies of " + recovery.present().size() + " of the " + set.get().voters().size() + " (missing: "
+                + ids(recovery.missing()) + "), and a majority is " + set.get().majority() + ".";
+        page.line(2, 4, "Last proven voters: " + Words.ids(set.get()) + ". " + here
+            + (recovery.majorityHere() ? "" : " A voter that is not here may hold committed records that no copy has."));
     }
 
     private static String ids(List<Voter> voters) {
@@ -92,12 +93,11 @@ final class RecoveryText {
     }
 
     private static void rest(Page page, Recovery.Rest rest) {
-        page.line(Page.Mark.ODD, "ONLY HOLDER", 2, 6,
-            ": " + String.join(", ", rest.copies()) + ", observers according to every voters record here, "
-            + (rest.copies().size() == 1 ? "holds" : "hold") + " offsets " + rest.from() + " to " + (rest.to() - 1)
-            + (rest.epoch().isPresent() ? " (up to epoch " + rest.epoch().getAsInt() + ")" : "") + ", which no voter's copy has; "
-            + (rest.provenEnd() > rest.from() ? "those below " + rest.provenEnd() + " are proven committed: the voters lost them"
-                : "the end of an observer's log does not prove that they were committed"));
+        page.line(Page.Mark.ODD, "ONLY HOLDER", 2, 4, ": No voter's copy has offsets " + rest.from() + " to " + (rest.to() - 1)
+            + (rest.epoch().isPresent() ? " (up to epoch " + rest.epoch().getAsInt() + ")" : "") + ". They are only in "
+            + English.and(rest.copies()) + ", which no voters record here names. " + (rest.provenEnd() > rest.from()
+                ? "Those below " + rest.provenEnd() + " are proven committed, so the voters lost them."
+                : "The end of an observer's log does not prove that they were committed."));
     }
 
     /** Recovering from the recommended copy gives up the branches that it is not on. */
@@ -106,22 +106,21 @@ final class RecoveryText {
             if (!content.branch().copies().contains(best.copy()) && content.records() > 0) {
                 List<String> changes = content.notable().stream().filter(n -> n.type().equals("KRAFT_VOTERS"))
                     .map(n -> Long.toString(n.at().offset())).toList();
-                page.line(2, 6, "it gives up " + English.count(content.records(), "record") + " from offset " + content.from()
-                    + " on, held by "
-                    + content.branch().copies().stream().sorted().collect(Collectors.joining(", ")) + ", " + status(content)
-                    + (changes.isEmpty() ? "" : "; among them the voters " + (changes.size() == 1 ? "record" : "records") + " at "
-                    + String.join(", ", changes)));
+                page.line(2, 4, "Recovering from it gives up " + English.count(content.records(), "record") + " of "
+                    + CompareText.names(content.branch().copies()) + ", from offset " + content.from() + " on"
+                    + (changes.isEmpty() ? "" : ", with the change of voters at " + English.and(changes)) + ". "
+                    + status(content));
             }
         }
     }
 
     private static String status(BranchContent content) {
         return switch (content.status()) {
-            case LOST -> "LOST: the proofs of the main branch exclude them";
-            case UNPROVEN -> content.proven() == 0 ? "UNPROVEN: whether they were committed is not known"
-                : "the first " + content.proven() + " PROVEN: committed records of another history; the others UNPROVEN: whether "
-                + "they were committed is not known";
-            case PROVEN -> "PROVEN: committed records of another history";
+            case LOST -> "That branch is lost: the quorum committed other records in its place.";
+            case UNPROVEN -> content.proven() == 0 ? "It is not known whether that branch was committed."
+                : "That branch is proven committed up to high watermark " + (content.from() + content.proven())
+                    + ", and the rest of it may be committed too.";
+            case PROVEN -> "That branch is proven committed.";
         };
     }
 
@@ -136,7 +135,7 @@ final class RecoveryText {
             Long.toString(copy.endOffset()), loss(copy, cluster.conflict()))));
         page.table(2, rows);
         Words.earlierCopies(cluster).filter(earlier -> !all)
-            .ifPresent(earlier -> page.line(2, 6, "not listed: " + earlier + "; --format csv ranks all"));
+            .ifPresent(earlier -> page.line(2, 4, "Not listed: " + earlier + ". --format csv ranks all."));
     }
 
     private static String role(Recovery.Role role) {
@@ -162,14 +161,14 @@ final class RecoveryText {
         if (parts.isEmpty()) {
             parts.add("nothing that another copy holds");
         }
+        String remarks = "";
         if (copy.dead() > 0) {
-            parts.add("and would bring back " + English.count(copy.dead(), "record") + " from " + copy.deadFrom().orElse(0)
-                + " on, off the main branch");
+            remarks += ". It would bring back " + English.count(copy.dead(), "record") + " of another branch";
         }
         if (copy.brokenAt().isPresent()) {
-            parts.add("its log is broken at " + copy.brokenAt().getAsLong() + ", a restart would drop what follows");
+            remarks += ". Its log is broken at " + copy.brokenAt().getAsLong() + ", and a restart would drop what follows";
         }
-        return String.join("; ", parts);
+        return English.and(parts) + remarks + (remarks.isEmpty() ? "" : ".");
     }
 
     private static String lacks(Recovery.Ranked copy) {

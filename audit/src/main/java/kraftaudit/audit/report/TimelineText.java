@@ -160,23 +160,23 @@ public final class TimelineText {
         all.sort(Comparator.comparingLong(h -> h.item().offsetFrom()));
         page.heading("What happened" + part.map(Period::given).orElse("") + ", in the order of the log");
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("offset", "time", "lane", "what"));
+        rows.add(List.of("offset", "time", "what"));
         int head = LISTED * 2 / 3;
         for (int i = 0; i < all.size(); i++) {
             if (all.size() > LISTED && i == head) {
                 int left = all.size() - LISTED;
-                rows.add(List.of("...", "", "", left + " more; --format csv lists all"));
+                rows.add(List.of("...", "", left + " more; --format csv lists all"));
                 i += left;
             }
             rows.add(row(all.get(i)));
         }
         if (all.size() < listed) {
-            rows.add(List.of("...", "", "", listed - all.size() + " routine events are left out; --format csv lists all"));
+            rows.add(List.of("...", "", listed - all.size() + " routine events are left out; --format csv lists all"));
         }
         if (listed == 0) {
-            page.line(2, 2, part.isEmpty() ? "nothing: no copy holds a record"
-                : "nothing: no record of that time changed the quorum or the cluster" + (timeline.hasTimes()
-                ? "; the log goes from " + Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo()) : ""));
+            page.line(2, 2, part.isEmpty() ? "No copy holds a record."
+                : "No record of that time changed the quorum or the cluster." + (timeline.hasTimes() ? " The log goes from "
+                + Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo()) + "." : ""));
         } else {
             page.table(2, rows);
         }
@@ -199,13 +199,9 @@ public final class TimelineText {
 
     private static List<String> row(Happening happening) {
         Item item = happening.item();
-        boolean cluster = happening.lane().subject().is(Subject.Type.CLUSTER);
-        String lane = cluster ? "cluster" : happening.lane().copy().isEmpty() ? happening.lane().name() : happening.lane().copy();
-        String status = item.status().map(s -> ", " + s).orElse("");
         boolean hasOffset = item.isPlaced() && !(item.kind().isFinding() && item.locator().isEmpty());
         return List.of(hasOffset ? Long.toString(item.offsetFrom()) : "", Times.local(item.timestampFrom()).orElse(""),
-            happening.lane().group() == Group.FINDINGS ? item.kind().words() : lane,
-            item.label() + status + (item.kind().isFinding() && !item.locator().isEmpty() ? ", " + item.locator().text() : ""));
+            ItemWords.sentence(happening.lane(), item));
     }
 
     /** @deprecated use {@link #render(List, List, Axis, Style)} */

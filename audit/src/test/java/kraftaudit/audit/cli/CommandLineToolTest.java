@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.rules.Rules;
@@ -182,6 +183,20 @@ class CommandLineToolTest {
             assertTrue(help.out().lines().allMatch(l -> l.length() <= 100), help.out());
             assertFalse(help.out().contains("\u001b"));
         }
+    }
+
+    /** On a terminal of 80 by 24, with a row left for the prompt. */
+    @Test
+    void theShortHelpFitsOnOneScreen() {
+        List<String> screens = new ArrayList<>(List.of(run("-h").out()));
+        CommandLineTool.whole().getSubcommands().forEach((name, command) -> {
+            assertTrue(screens.get(0).contains(" " + name), name);
+            String screen = run(name, "-h").out();
+            command.getCommandSpec().options().stream().filter(option -> !option.hidden())
+                .forEach(option -> assertTrue(screen.contains(option.longestName()), screen));
+            screens.add(screen);
+        });
+        screens.forEach(screen -> assertTrue(screen.lines().mapToInt(line -> 1 + (line.length() - 1) / 80).sum() < 24, screen));
     }
 
     /** The list of commands in the help has a line of help for each. */

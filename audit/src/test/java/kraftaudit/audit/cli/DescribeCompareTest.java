@@ -189,12 +189,11 @@ class DescribeCompareTest {
         write("node2", shared.then("lead 2; noop 3").node("id", 2, 2));
         write("node3", shared.then("lead 2; noop 3").node("id", 3, 2));
         String out = run("compare", folder).flat();
-        assertTrue(out.contains("WRONG CHOICE: node1 is longer (28) but of epoch 1, below epoch 2 of node2"), out);
-        assertTrue(out.contains("it gives up 20 records from offset 8 on, held by node1, LOST: the proofs of the main branch "
-            + "exclude them"), out);
+        assertTrue(out.contains("WRONG CHOICE: node1 has a longer log (28), but its epoch 1 is older than epoch 2"), out);
+        assertTrue(out.contains("gives up 20 records of node1, from offset 8 on. That branch is lost"), out);
         assertTrue(out.contains("4 proven records from 8 on")
-            && out.contains("would bring back 20 records from 8 on, off the main branch"), out);
-        assertTrue(out.contains("of the last proven voters (1, 2, 3), 3 of 3 have a copy here; a majority is 2"), out);
+            && out.contains("would bring back 20 records of another branch"), out);
+        assertTrue(out.contains("Last proven voters: 1, 2, 3. Each has a copy here"), out);
         for (String dangerous : List.of("kafka-storage", "rm ", "format ", "--standalone")) {
             assertFalse(out.contains(dangerous), "no command is suggested: " + dangerous);
         }
@@ -206,8 +205,8 @@ class DescribeCompareTest {
         write("node1", shared.then("noop 20").node("id", 1, 1));
         write("node2", shared.then("lead 2").node("id", 2, 2));
         String out = run("compare", folder).flat();
-        assertTrue(out.contains("UNPROVEN: whether they were committed is not known"), out);
-        assertFalse(out.contains("LOST"), out);
+        assertTrue(out.contains("It is not known whether that branch was committed"), out);
+        assertFalse(out.contains("lost"), out);
     }
 
     @Test
@@ -221,10 +220,10 @@ class DescribeCompareTest {
         write("c", shared.then("lead 1 epoch 3 by 1 2" + topic.formatted("b")).node("id", 2, 1)
             .staticQuorumState(1, 3, List.of(0, 1, 2)));
         Ran text = run("compare", folder);
-        assertTrue(text.flat().contains("DIVERGED at offset 100: node0 from node1, node2"), text.out());
+        assertTrue(text.flat().matches(".*DIVERGED at offset 100: node0 continues .* node1 and node2 continue .*"), text.out());
         assertTrue(text.flat().contains("id AAAAAAAAAAEAAAAAAAAACw at offset 163, epoch 3 on node1"), text.out());
         assertTrue(text.flat().contains("id AAAAAAAAAAEAAAAAAAAACg at offset 163, epoch 2 on node0"), text.out());
-        assertTrue(text.flat().contains("CONFLICT: branches that exclude each other are both proven"), text.out());
+        assertTrue(text.flat().contains("CONFLICT: Branches that exclude each other are both proven"), text.out());
         List<CSVRecord> clash = run("compare", "--format", "csv", folder).csv().stream()
             .filter(r -> r.get("kind").equals("CLASH")).toList();
         assertEquals(2, clash.size());
@@ -251,7 +250,7 @@ class DescribeCompareTest {
         write("c1", WrittenLog.of("lead 1 + kraft 1 + voters 1 2 3 4; begin + mv 33 + end; noop 3").node("id", 1, 1));
         Ran text = run("compare", folder);
         assertTrue(text.flat().contains("One cluster id, 2 histories"), text.out());
-        assertTrue(text.flat().contains("ONLY HOLDER: the voters 1 of the history in broker have a different history here (c1)"),
+        assertTrue(text.flat().contains("ONLY HOLDER: The voters 1 of the history in broker have a different history here (c1)"),
             text.out());
         assertEquals(2, run("compare", "--format", "json", folder).json().get("unrelated").get(0).get("histories").size());
         assertEquals(2, run("compare", "--format", "csv", folder).csv().stream().filter(r -> r.get("kind").equals("HISTORY"))

@@ -110,7 +110,7 @@ class IncompleteCapturesTest {
         assertEquals(List.of("EPOCH_DATA 3"), proofs(0, "--stopped"));
         String compared = flat("compare", folder);
         assertTrue(compared.contains("has several copies of one directory here"), compared);
-        assertTrue(compared.contains("1 of 3 have a copy here (missing: 2 ") && compared.contains("a majority is 2"), compared);
+        assertTrue(compared.contains("copies of 1 of the 3 (missing: 2 ") && compared.contains("a majority is 2"), compared);
     }
 
     @Test
@@ -136,8 +136,8 @@ class IncompleteCapturesTest {
             + "watermark recorded at the time (--high-watermark) may decide it"), text);
         assertFalse(text.contains("--stopped would decide"), "it would not");
         String compared = flat("compare", folder);
-        assertTrue(compared.contains("1 of 5 have a copy here")
-            && compared.contains("a voter that is not here may hold committed records that no copy has"), compared);
+        assertTrue(compared.contains("copies of 1 of the 5")
+            && compared.contains("A voter that is not here may hold committed records that no copy has"), compared);
     }
 
     // ---- quorum-state missing or from the future ----
@@ -189,7 +189,7 @@ class IncompleteCapturesTest {
         String text = flat("audit", "--details", folder);
         assertTrue(text.contains("everything below offset 8 of 15 is proven")
             && text.contains("whether records 8 to 14 were committed"), text);
-        assertTrue(flat("compare", folder).contains("its log is broken at 8, a restart would drop what follows"),
+        assertTrue(flat("compare", folder).contains("Its log is broken at 8, and a restart would drop what follows"),
             flat("compare", folder));
     }
 
@@ -207,7 +207,7 @@ class IncompleteCapturesTest {
         write("node1", checkpointOnly(1, 40, 1));
         write("node2", checkpointOnly(2, 68, 1));
         String compared = flat("compare", folder);
-        assertTrue(compared.contains("2 copies, one history") && compared.contains("node1, node2 hold checkpoints and no log"),
+        assertTrue(compared.contains("2 copies, one history") && compared.contains("node1 and node2 hold checkpoints and no log"),
             compared);
         assertTrue(compared.contains("node1 voter 1 40 28 proven records from 40 on"), compared);
         assertFalse(compared.contains("DIVERGED") || compared.contains("0 records"), compared);

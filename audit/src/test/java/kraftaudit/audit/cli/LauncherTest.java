@@ -268,7 +268,7 @@ class LauncherTest {
             assertTrue(Files.readString(noted).contains("[--" + text + "]"), Files.readString(noted));
             Files.writeString(noted, "noted\n");
             assertEquals("noted\n", run(project, Map.of(), "./kraft-audit", "--" + text).out());
-            assertEquals("noted\n", run(project, Map.of(), "./kraft-audit", text.equals("help") ? "-h" : "-V").out());
+            assertEquals("noted\n", run(project, Map.of(), "./kraft-audit", text.equals("help") ? "--help" : "-V").out());
             assertTrue(run(project, Map.of(), "./kraft-audit", "audit", "--" + text).out().contains("[audit]\n[--" + text + "]"));
             Files.writeString(noted, "");
             assertTrue(run(project, Map.of(), "./kraft-audit", "--" + text).out().contains("[--" + text + "]"));

@@ -67,7 +67,7 @@ class SeriesTest {
         assertTrue(details.contains("Recover from node3@" + tag + " "), details);
         assertFalse(audit.flat().contains("R04") || details.substring(0, details.indexOf("Incidents")).contains(" lacks "),
             details);
-        assertTrue(Ran.run("compare", folder.toString()).flat().contains("not listed: 4 copies of earlier captures"));
+        assertTrue(Ran.run("compare", folder.toString()).flat().contains("Not listed: 4 copies of earlier captures"));
         Ran dump = Ran.run("dump", folder.toString(), "node3@" + tag + ":offset=280");
         assertTrue(dump.out().contains("LEADER_CHANGE"), dump::toString);
         for (String name : List.of("node2", "node2@" + second.replace("#", "2"))) {

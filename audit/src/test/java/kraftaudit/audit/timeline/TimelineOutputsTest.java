@@ -214,7 +214,7 @@ class TimelineOutputsTest {
         xml(TimelineSvg.svg(empty, Axis.OFFSET, 900, Palette.LIGHT));
         xml(TimelineSvg.svg(empty, Axis.TIME, 900, Palette.LIGHT));
         assertTrue(TimelineText.render(List.of(empty), List.of(), Axis.TIME, Style.PLAIN)
-            .contains("nothing: no copy holds a record"));
+            .contains("No copy holds a record"));
     }
 
     /** Epochs of one record each, as written by a quorum that never stops electing, with a finding here and there. */
