@@ -142,21 +142,13 @@ final class CanvasPen implements Pen {
                 gc.setFill(stroke);
                 frame(Math.rint(x), Math.rint(y), Math.rint(x + width), Math.rint(y + height), 0);
             }
-            case STRUCK -> {
-                box(x, y, x + width, y + height);
-                gc.setFill(stroke);
-                frame(Math.rint(x), Math.rint(y), Math.rint(x + width), Math.rint(y + height), 0);
-                gc.setStroke(stroke);
-                gc.setLineWidth(1);
-                gc.strokeLine(Math.rint(x) + 0.5, Math.rint(y) + 0.5, Math.rint(x + width) - 0.5, Math.rint(y + height) - 0.5);
-            }
             case CIRCLE -> {
                 gc.setStroke(stroke);
                 gc.setLineWidth(1);
                 gc.fillOval(x, y, width, height);
                 gc.strokeOval(x, y, width, height);
             }
-            case HIDDEN -> {
+            case HIDDEN, STRUCK -> {
             }
         }
     }

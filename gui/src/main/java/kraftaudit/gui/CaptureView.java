@@ -57,7 +57,6 @@ final class CaptureView extends BorderPane implements Links {
     private static final double SMALL_TIMELINE = 0.2;
     /** The part of the width for the diagnoses. On a small display, it leaves more than half of the window to the lanes. */
     private static final double DIAGNOSES = 0.23;
-    private static final double PLAN_WIDTH = 1180;
 
     private final AuditReport report;
     private final Triage triage;
@@ -326,9 +325,7 @@ final class CaptureView extends BorderPane implements Links {
         Paragraphs steps = new Paragraphs();
         stories.steps(steps);
         ScrollPane page = Sheets.page("plan-page", steps);
-        page.setPrefSize(Math.min(PLAN_WIDTH, getScene().getWidth() - 80), Region.USE_COMPUTED_SIZE);
-        page.prefViewportHeightProperty().bind(steps.heightProperty().add(2));
-        page.setMaxHeight(getScene().getHeight() - Sheets.AROUND);
+        services.sheets().fit(page);
         services.sheets().show("plan", "What to do", page, page);
     }
 

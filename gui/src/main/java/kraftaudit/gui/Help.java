@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Set;
-import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -26,7 +25,6 @@ final class Help {
         Action.NEARER, Action.FARTHER, Action.SELECTION, Action.EVERYTHING, Action.AXIS, Action.WHOLE_CLUSTER);
 
     private static final int SIGNS_IN_A_ROW = 6;
-    private static final double WIDTH = 1290;
 
     private Help() {
     }
@@ -44,8 +42,7 @@ final class Help {
         ScrollPane scroll = new ScrollPane(new VBox(16, new HBox(64, first, mouse), signs(palette), others));
         scroll.setFitToWidth(true);
         scroll.setFocusTraversable(true);
-        scroll.prefWidthProperty().bind(Bindings.min(WIDTH, sheets.pane().getScene().widthProperty().subtract(60)));
-        scroll.maxHeightProperty().bind(sheets.pane().getScene().heightProperty().subtract(Sheets.AROUND));
+        sheets.fit(scroll);
         scroll.setAccessibleText("Keys and signs");
         sheets.show("help", "Keys and signs", scroll, scroll);
     }

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import javafx.application.Platform;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.Canvas;
@@ -35,7 +34,7 @@ final class OverviewStrip extends Region {
     private final TimelinePane pane;
     private final Canvas canvas = new Canvas();
     private Palette palette = Palette.LIGHT;
-    private boolean due;
+    private final Soon redraw = new Soon(this::draw);
     private Grip grip = Grip.NONE;
     private double last;
     private List<Mark> marks = List.of();
@@ -51,10 +50,10 @@ final class OverviewStrip extends Region {
         setMaxHeight(HEIGHT);
         setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         setAccessibleText("Overview of the whole timeline");
-        model.viewport().addListener(any -> redraw());
-        model.timeline().addListener(any -> redraw());
-        model.cursor().addListener(any -> redraw());
-        model.selected().addListener(any -> redraw());
+        model.viewport().addListener(any -> redraw.ask());
+        model.timeline().addListener(any -> redraw.ask());
+        model.cursor().addListener(any -> redraw.ask());
+        model.selected().addListener(any -> redraw.ask());
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         canvas.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
         canvas.addEventHandler(MouseEvent.MOUSE_RELEASED, e -> grip = Grip.NONE);
@@ -67,7 +66,7 @@ final class OverviewStrip extends Region {
 
     void theme(Palette next) {
         palette = next;
-        redraw();
+        redraw.ask();
     }
 
     private double left() {
@@ -135,17 +134,7 @@ final class OverviewStrip extends Region {
     protected void layoutChildren() {
         canvas.setWidth(Math.max(1, getWidth()));
         canvas.setHeight(HEIGHT);
-        redraw();
-    }
-
-    private void redraw() {
-        if (!due) {
-            due = true;
-            Platform.runLater(() -> {
-                due = false;
-                draw();
-            });
-        }
+        redraw.ask();
     }
 
     /** Draws immediately. */

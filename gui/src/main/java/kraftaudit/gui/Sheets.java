@@ -2,6 +2,7 @@ package kraftaudit.gui;
 
 import atlantafx.base.controls.ModalPane;
 import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Bounds;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -18,7 +19,8 @@ import javafx.scene.layout.VBox;
 /** Shows sheets over the window instead of dialogs, one at a time. Escape or a click next to the sheet closes it. */
 final class Sheets {
     /** Height of the title, the buttons and the margins of a sheet. */
-    static final double AROUND = 150;
+    private static final double AROUND = 150;
+    private static final double WIDEST = 1290;
 
     private final ModalPane pane = new ModalPane();
     private Node focusBefore;
@@ -84,6 +86,14 @@ final class Sheets {
         pane.layout();
         // Later, so that the character of the key that opened the sheet does not end up in a text field.
         Platform.runLater(first::requestFocus);
+    }
+
+    /** Makes the content of a sheet wide, and as high as it needs and the window allows. */
+    void fit(ScrollPane scroll) {
+        scroll.prefWidthProperty().bind(Bindings.min(WIDEST, pane.getScene().widthProperty().subtract(60)));
+        scroll.setPrefHeight(Region.USE_COMPUTED_SIZE);
+        scroll.prefViewportHeightProperty().bind(((Region) scroll.getContent()).heightProperty().add(2));
+        scroll.maxHeightProperty().bind(pane.getScene().heightProperty().subtract(AROUND));
     }
 
     /** Shows formatted text that can be longer than the window is high. */

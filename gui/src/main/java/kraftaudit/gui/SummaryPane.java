@@ -1,6 +1,5 @@
 package kraftaudit.gui;
 
-import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
@@ -14,7 +13,7 @@ final class SummaryPane extends VBox {
     private final Summaries summaries;
     private final FlowPane sections = new FlowPane(9, 0);
     private final ScrollPane scroll = new ScrollPane();
-    private boolean due;
+    private final Soon refill = new Soon(this::fill);
 
     SummaryPane(Summaries summaries, Exploration exploration) {
         this.summaries = summaries;
@@ -30,26 +29,17 @@ final class SummaryPane extends VBox {
         Sheets.readable(scroll);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         getChildren().addAll(sections, scroll);
-        exploration.story().addListener((of, old, now) -> fillSoon());
-        exploration.focus().addListener((of, old, now) -> fillSoon());
+        exploration.story().addListener((of, old, now) -> refill.ask());
+        exploration.focus().addListener((of, old, now) -> refill.ask());
         exploration.excerpt().addListener((of, old, now) -> {
             if (!old.scope().equals(now.scope()) || exploration.story().get().isNone() && !now.scope().isAll()) {
-                fillSoon();
+                refill.ask();
             }
         });
-        fillSoon();
-    }
-
-    /** One choice changes several values, one after the other. */
-    private void fillSoon() {
-        if (!due) {
-            due = true;
-            Platform.runLater(this::fill);
-        }
+        refill.ask();
     }
 
     private void fill() {
-        due = false;
         boolean hadFocus = scroll.isFocusWithin();
         Paragraphs content = summaries.write();
         content.getStyleClass().add("summary");

@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Optional;
-import javafx.application.Platform;
 import javafx.beans.Observable;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleRole;
@@ -39,7 +38,7 @@ final class TimelinePane extends Region {
     private CanvasPen pen;
     private Palette palette = Palette.LIGHT;
     private double textScale = 1;
-    private boolean due;
+    private final Soon redraw = new Soon(this::draw);
     private Optional<Measure> measure = Optional.empty();
     private int currentRow = -1;
     private Ending ending;
@@ -63,7 +62,7 @@ final class TimelinePane extends Region {
         for (Observable of : new Observable[] {model.viewport(), model.layout(), model.timeline(), model.cursor(), model.pin(),
             model.selected(),
             model.notes(), scroll.valueProperty(), focusedProperty()}) {
-            of.addListener(any -> redraw());
+            of.addListener(any -> redraw.ask());
         }
         model.layout().addListener((of, old, now) -> requestLayout());
         model.selected().addListener((of, old, now) -> {
@@ -93,13 +92,13 @@ final class TimelinePane extends Region {
     void theme(Palette next) {
         palette = next;
         pen = new CanvasPen(canvas.getGraphicsContext2D(), palette);
-        redraw();
+        redraw.ask();
     }
 
     /** Sets the incidents that get a band behind the lanes. */
     void incidents(List<Incident> shown) {
         incidents = shown;
-        redraw();
+        redraw.ask();
     }
 
     /** Scales text and lanes; 1 is the usual size. */
@@ -189,7 +188,7 @@ final class TimelinePane extends Region {
         if (currentRow >= 0) {
             reveal(model.layout().get().lines().get(currentRow));
         }
-        redraw();
+        redraw.ask();
     }
 
     Optional<Layout.Line> currentLine() {
@@ -206,7 +205,7 @@ final class TimelinePane extends Region {
 
     void measure(Optional<Measure> marked) {
         measure = marked;
-        redraw();
+        redraw.ask();
     }
 
     // ---- drawing ----
@@ -229,18 +228,7 @@ final class TimelinePane extends Region {
             revealing = false;
             model.selected().get().ifPresent(this::reveal);
         }
-        redraw();
-    }
-
-    /** Schedules one redraw, however often it is called. */
-    private void redraw() {
-        if (!due) {
-            due = true;
-            Platform.runLater(() -> {
-                due = false;
-                draw();
-            });
-        }
+        redraw.ask();
     }
 
     /** Draws immediately. The benchmark measures this method. */

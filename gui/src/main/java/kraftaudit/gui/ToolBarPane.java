@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.application.Platform;
 import javafx.beans.value.ChangeListener;
@@ -240,15 +241,11 @@ final class ToolBarPane extends ToolBar {
         return heading;
     }
 
-    private interface Switched {
-        void to(boolean on);
-    }
-
-    private static CheckMenuItem check(String words, boolean on, Switched switched) {
+    private static CheckMenuItem check(String words, boolean on, Consumer<Boolean> switched) {
         CheckMenuItem item = new CheckMenuItem(words);
         item.setMnemonicParsing(false);
         item.setSelected(on);
-        item.selectedProperty().addListener((of, old, now) -> switched.to(now));
+        item.selectedProperty().addListener((of, old, now) -> switched.accept(now));
         return item;
     }
 

@@ -1,5 +1,9 @@
 package kraftaudit.audit.report;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,100 +15,6 @@ import org.commonmark.renderer.text.TextContentRenderer;
 
 /** Builds an HTML page. All text is escaped, since a log may hold anything. */
 final class HtmlPage {
-    private static final String STYLE = """
-        :root { color-scheme: light; }
-        body { font: 15px/1.45 system-ui, "Segoe UI", "DejaVu Sans", Helvetica, Arial, sans-serif;
-          color: #1a1a1a; background: #fff; max-width: 1140px; margin: 0 auto; padding: 1.5rem; }
-        h1 { margin: 0; font-size: 1.7rem; }
-        h2 { margin: 2.2rem 0 .6rem; border-bottom: 2px solid #1a1a1a; font-size: 1.3rem; }
-        h3 { margin: 1.6rem 0 .5rem; font-size: 1.1rem; }
-        h4 { margin: .2rem 0 .4rem; font-size: 1rem; }
-        a { color: #0b4f8a; }
-        p { margin: .4rem 0; }
-        .small { font-size: .88em; color: #444; overflow-wrap: anywhere; }
-        .also { font-size: .88em; }
-        nav ul { display: flex; flex-wrap: wrap; gap: .2rem 1.2rem; list-style: none; margin: 1.6rem 0 0; padding: 0; }
-        .verdict { font-size: 1.1em; padding: .3rem .8rem; border: 2px solid #1a1a1a; border-left-width: 12px; }
-        .verdict.violation, article.violation { border-color: #a4132a; }
-        .verdict.irregular, article.irregular { border-color: #94600a; }
-        .verdict.good { border-color: #14682e; }
-        article { border: 1px solid #777; border-left-width: 8px; padding: .5rem .8rem; margin: .6rem 0; }
-        article.irregular { border-left-style: dashed; }
-        article.note { border-left-style: dotted; }
-        article.lasts { border-color: #bc4c00; background: #fff9ec; }
-        table { border-collapse: collapse; width: 100%; margin: .5rem 0; }
-        th, td { text-align: left; vertical-align: top; padding: .2rem .5rem; border: 1px solid #bbb; overflow-wrap: break-word; }
-        td:last-child { overflow-wrap: anywhere; }
-        th { background: #eee; }
-        td:first-child { white-space: nowrap; }
-        .open td:first-child { white-space: normal; width: 45%; }
-        .access td:nth-child(2) { width: 13em; }
-        .diagnoses td:nth-child(2) { width: 34%; }
-        .central { font-size: .86em; }
-        .central td:nth-child(2) { min-width: 6em; }
-        .central td:nth-child(3) { font-weight: 600; }
-        .central td:last-child { white-space: nowrap; }
-        .central td:nth-child(4) { min-width: 11em; }
-        tr.not_examined { background: #f0f0f0; font-style: italic; }
-        tr.undecided { color: #7a4f00; }
-        tr.fail { background: #fdecee; color: #a4132a; }
-        dl { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .8rem; margin: .4rem 0; }
-        dt { font-weight: 600; }
-        dd { margin: 0; overflow-wrap: anywhere; }
-        pre { font: 13px/1.4 ui-monospace, "DejaVu Sans Mono", Menlo, Consolas, monospace;
-          background: #f4f4f4; border: 1px solid #ccc; padding: .5rem; white-space: pre-wrap; overflow-wrap: anywhere; }
-        code { font: 13px/1.4 ui-monospace, "DejaVu Sans Mono", Menlo, Consolas, monospace; background: #f4f4f4; }
-        figure { margin: 0; overflow-x: auto; }
-        svg { max-width: 100%; height: auto; }
-        header dl { margin: .6rem 0; grid-template-columns: 10.2em minmax(0, 1fr); }
-        header h2 { margin-top: .6rem; border: 0; }
-        .checks { padding: 0 .8rem; margin: .6rem 0; border: 2px solid #1a1a1a; }
-        @media screen and (max-width: 640px) {
-          body { padding: .8rem; }
-          thead { display: none; }
-          tr { display: block; border: 1px solid #bbb; padding: .3rem .6rem; margin: .4rem 0; }
-          th, td { display: block; border: 0; padding: .05rem 0; }
-          td:first-child { font-weight: 600; white-space: normal; overflow-wrap: anywhere; }
-          .open td:first-child, .access td:nth-child(2), .diagnoses td:nth-child(2) { width: auto; }
-          td:empty { display: none; }
-          td[title]::before { content: attr(title) ": "; color: #555; }
-          dl { display: block; }
-          dt { margin-top: .3rem; }
-          figure svg { max-width: none; width: 900px; }
-        }
-        .signatures { table-layout: fixed; }
-        .signatures td { height: 2.3em; vertical-align: middle; }
-        .signatures th:nth-child(odd) { width: 8em; }
-        @page { size: A4; margin: 12mm 12mm 15mm;
-          @bottom-right { content: "Page " counter(page) " of " counter(pages); font: 8pt sans-serif; } }
-        @media print {
-          body { max-width: none; padding: 0; font-size: 9pt; line-height: 1.3; }
-          h1 { font-size: 15pt; }
-          h2 { font-size: 12pt; margin: 1.1rem 0 .3rem; }
-          h3 { font-size: 10pt; margin: .7rem 0 .2rem; }
-          h4 { font-size: 1em; }
-          code { font-size: .92em; line-height: 1; }
-          th, td { padding: .12rem .35rem; }
-          header { break-after: page; height: 268mm; display: flex; flex-direction: column; overflow-wrap: anywhere; }
-          header > * { flex: none; }
-          header h2 { margin: .5rem 0 0; }
-          header dl, header p, .checks { margin: .25rem 0; }
-          .verdict { font-size: 1em; padding: .1rem .6rem; margin: .2rem 0; }
-          .clamped { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: var(--lines); overflow: hidden; }
-          /* What does not fit whole goes into a second column, which is not printed. */
-          header .spare { flex: 1 1 0; min-height: 0; display: flex; flex-flow: column wrap; overflow: hidden; }
-          .spare > * { width: 100%; }
-          pre { font-size: 8pt; }
-          nav { display: none; }
-          article, tr, figure, .whole, .signatures { break-inside: avoid; }
-          figure { overflow: visible; }
-          svg { max-height: 235mm; }
-          h2, h3, h4 { break-after: avoid; }
-          .verdict, th, tr, article { print-color-adjust: exact; -webkit-print-color-adjust: exact; }
-          a { color: inherit; text-decoration: none; }
-        }
-        """;
-
     /** A table with at most this many columns needs no labels on a phone. */
     private static final int NARROW = 3;
 
@@ -117,9 +27,17 @@ final class HtmlPage {
             + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\"/>\n"
             + "<meta name=\"viewport\" content=\"width=device-width\"/>\n<title>").append(escaped(title))
             .append("</title>\n<style>\n")
-            .append(STYLE).append("@page { @bottom-left { content: \"").append(date).append("\"; font: 8pt sans-serif; } }\n")
+            .append(style()).append("@page { @bottom-left { content: \"").append(date).append("\"; font: 8pt sans-serif; } }\n")
             .append("</style>\n</head>\n<body>\n");
         return this;
+    }
+
+    private static String style() {
+        try (InputStream in = HtmlPage.class.getResourceAsStream("report.css")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     /** The whole document. */

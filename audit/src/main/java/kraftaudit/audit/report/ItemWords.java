@@ -2,6 +2,7 @@ package kraftaudit.audit.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import kraftaudit.audit.English;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
@@ -24,7 +25,8 @@ final class ItemWords {
                 : "The records at offsets " + item.offsetFrom() + " to " + (item.offsetTo() - 1) + " are not proven.";
         }
         List<String> remarks = new ArrayList<>();
-        item.status().ifPresent(status -> remarks.add(word(status)));
+        item.status().map(status -> status == Status.UNPROVEN ? "not proven" : status.name().toLowerCase(Locale.ROOT))
+            .ifPresent(remarks::add);
         lane.subject().onlyOn().ifPresent(copies -> remarks.add("only on " + English.and(copies)));
         String statement = statement(lane, item);
         if (remarks.isEmpty()) {
@@ -32,14 +34,6 @@ final class ItemWords {
         }
         String open = statement.endsWith(")") ? statement.substring(0, statement.length() - 1) + "; " : statement + " (";
         return open + String.join("; ", remarks) + ").";
-    }
-
-    private static String word(Status status) {
-        return switch (status) {
-            case PROVEN -> "proven";
-            case UNPROVEN -> "not proven";
-            case LOST -> "lost";
-        };
     }
 
     private static String statement(Lane lane, Item item) {

@@ -49,35 +49,7 @@ public final class Strip {
 
     /** The character for a look; 0 if it is not drawn. */
     public static char sign(Look look) {
-        return switch (look) {
-            case COMMITTED, VOTERS, LEVEL -> '=';
-            case PENDING, OTHER_BRANCH -> '/';
-            case PENDING_REMOVAL -> '\\';
-            case LOST, DEAD_BRANCH -> 'x';
-            case STATIC -> 's';
-            case OBSERVER -> '-';
-            case UNKNOWN -> '?';
-            case EPOCH, NEXT_EPOCH -> '0';
-            case PROVEN, LOG -> '#';
-            case UNPROVEN, LOG_UNPROVEN -> '.';
-            case GAP -> '_';
-            case CHECKPOINT -> 'C';
-            case DAMAGE -> '!';
-            case CLUSTER_ID -> '+';
-            case TRANSACTION -> 't';
-            case RECORD -> '|';
-            case VIOLATION -> 'V';
-            case IRREGULAR -> 'I';
-            case NOTE, LOST_CHANGE -> 'n';
-            case FENCED -> 'D';
-            case STARTING_OR_STOPPING -> 'r';
-            case LEADERLESS -> 'O';
-            case UNDER_MIN_ISR -> 'b';
-            case UNCLEAN_LEADER -> 'U';
-            // These are not drawn in plain characters.
-            case TRANSITION, PROOF, SEGMENT, BOOTSTRAP, ONLINE, CREATED, CHANGED, DELETED, SILENCE, STARTED, STOPPED,
-                LOGGED_ERROR -> 0;
-        };
+        return look.sign;
     }
 
     /** A ruler of round numbers, each of which begins at its own column. */

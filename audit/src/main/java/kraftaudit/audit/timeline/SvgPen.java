@@ -58,9 +58,6 @@ final class SvgPen implements Pen {
                 .append(number(bottom)).append(" H")
                 .append(number(right)).append(" V").append(number(y)).append("\" fill=\"none\" stroke=\"")
                 .append(palette.stroke(look)).append("\">");
-            case STRUCK -> out.append("<path d=\"M").append(number(x)).append(',').append(number(y)).append(" H")
-                .append(number(right)).append(" V").append(number(bottom)).append(" H").append(number(x)).append(" Z L")
-                .append(number(right)).append(',').append(number(bottom)).append('"').append(paint).append('>');
             default -> rectangle(x, y, width, height, look, paint);
         }
         String title = count == 1 ? item.text() : count + " items here; the most important: " + item.text();
@@ -71,7 +68,7 @@ final class SvgPen implements Pen {
         return switch (look.form()) {
             case DIAMOND, HOLLOW_DIAMOND, TRIANGLE, ARROW -> "polygon";
             case CIRCLE -> "circle";
-            case ENDS, STRUCK -> "path";
+            case ENDS -> "path";
             default -> "rect";
         };
     }

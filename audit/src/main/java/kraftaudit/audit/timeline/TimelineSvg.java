@@ -164,50 +164,6 @@ public final class TimelineSvg {
 
     /** What a look means. */
     public static String words(Look look) {
-        return switch (look) {
-            case COMMITTED -> "voter, proven committed";
-            case PENDING -> "appended, not proven";
-            case PENDING_REMOVAL -> "removal not proven";
-            case LOST -> "lost";
-            case STATIC -> "voter by configuration";
-            case OBSERVER -> "has a copy, not a voter";
-            case TRANSITION -> "until the first proof";
-            case VOTERS -> "set of voters";
-            case UNKNOWN -> "unknown";
-            case EPOCH, NEXT_EPOCH -> "leader epoch";
-            case PROVEN -> "proven committed";
-            case UNPROVEN -> "not proven";
-            case PROOF -> "proof";
-            case LOG -> "held, proven committed";
-            case LOG_UNPROVEN -> "held, not proven";
-            case DEAD_BRANCH -> "dead branch";
-            case OTHER_BRANCH -> "other branch";
-            case GAP -> "gap";
-            case SEGMENT -> "segment";
-            case CHECKPOINT -> "checkpoint";
-            case BOOTSTRAP -> "bootstrap checkpoint";
-            case DAMAGE -> "damage";
-            case LEVEL -> "level in force";
-            case CLUSTER_ID -> "cluster id record";
-            case TRANSACTION -> "transaction";
-            case RECORD -> "record";
-            case ONLINE -> "broker online";
-            case FENCED -> "broker fenced";
-            case STARTING_OR_STOPPING -> "routine";
-            case LEADERLESS -> "without a leader";
-            case UNDER_MIN_ISR -> "below min ISR";
-            case UNCLEAN_LEADER -> "unclean leader";
-            case CREATED -> "created";
-            case CHANGED -> "change";
-            case DELETED -> "deleted";
-            case SILENCE -> "no records";
-            case VIOLATION -> "violation";
-            case IRREGULAR -> "irregular";
-            case NOTE -> "note";
-            case LOST_CHANGE -> "lost change";
-            case STARTED -> "process started";
-            case STOPPED -> "process stopped";
-            case LOGGED_ERROR -> "logged error";
-        };
+        return look.words;
     }
 }
