@@ -138,6 +138,7 @@ public final class MetadataRepair {
             makeWay(keep);
             writes.copy(patch.file(), patch.from(), Files.size(patch.file()), log.segment(patch.base()));
         }
+        writes.text(log.path().resolve(EpochHistory.FILE), EpochHistory.of(log));
         writes.remove(block());
         return "this controller has the repair";
     }
@@ -150,7 +151,7 @@ public final class MetadataRepair {
         return bytes;
     }
 
-    /** Kafka builds the indexes and the leader epochs of the metadata log again at every start. */
+    /** Kafka builds the indexes of the metadata log again at every start. */
     private void makeWay(Path keep) throws IOException {
         for (Path file : log.filesFrom(patch.kept() + 1)) {
             writes.setAside(file, keep);
@@ -161,7 +162,7 @@ public final class MetadataRepair {
                 keep.resolve(last.getFileName() + ".from-" + patch.keptLength()));
             writes.truncate(last, patch.keptLength());
         }
-        Path epochs = log.path().resolve("leader-epoch-checkpoint");
+        Path epochs = log.path().resolve(EpochHistory.FILE);
         if (Files.exists(epochs)) {
             writes.setAside(epochs, keep);
         }

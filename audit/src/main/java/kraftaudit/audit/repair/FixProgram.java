@@ -18,8 +18,8 @@ import kraftaudit.reader.folder.SoundBatches;
 
 /** Packs the classes of the repair program into a jar, which goes to the nodes with the plan. */
 public final class FixProgram {
-    private static final List<String> BESIDE_FIX = List.of("Change", "Conditions", "Edit", "Edits", "LogDirectory", "LogFolder",
-        "LogSwap", "MetadataRepair", "Preview", "Refusal", "Rescue", "Trees", "Writes");
+    private static final List<String> BESIDE_FIX = List.of("Change", "Conditions", "Edit", "Edits", "EpochHistory",
+        "LogDirectory", "LogFolder", "LogSwap", "MetadataRepair", "Preview", "Refusal", "Rescue", "Trees", "Writes");
     private static final Attachment JAR = pack();
 
     private FixProgram() {

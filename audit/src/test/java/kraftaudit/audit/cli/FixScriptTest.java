@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +31,7 @@ class FixScriptTest {
     private static final String INSTALL = "6";
     private static final String VERIFY = "7";
     private static final String LOG = "data/__cluster_metadata-0";
+    private static final String EPOCHS = "/leader-epoch-checkpoint";
 
     @TempDir
     Path folder;
@@ -58,6 +60,11 @@ class FixScriptTest {
         assertTrue(fix(3, INSTALL).contains("done before") && fix(3, BLOCK).contains("done before"));
         assertArrayEquals(log(1), log(2));
         assertArrayEquals(log(1), log(3));
+        for (int node = 1; node <= 3; node++) {
+            List<String> before = Files.readAllLines(Captures.folder("power-loss-before/node" + node).resolve(LOG + EPOCHS));
+            List<String> after = Files.readAllLines(folder.resolve("nodes/node" + node).resolve(LOG + EPOCHS));
+            assertEquals(before.subList(2, before.size()), after.subList(2, after.size() - 1), "the epochs that Kafka wrote");
+        }
         String later = Ran.run("plan", "--stopped", folder.resolve("nodes").toString()).flat();
         assertTrue(later.contains("The repair is in the metadata log") && later.contains("Start nodes 1, 2 and 3"), later);
         assertFalse(later.contains("complete replicas of") || later.contains("unclean leader election at"), later);
