@@ -126,12 +126,25 @@ public final class RepairPlanner {
         SortedMap<String, RepairBatch.Election> elections = new TreeMap<>();
         SortedSet<String> topics = new TreeSet<>();
         for (Partition partition : electing) {
-            List<Integer> complete = complete(partition);
-            List<Integer> returning = complete.stream().filter(this::returns).toList();
-            elections.put(partition.name(), new RepairBatch.Election(returning.isEmpty() ? complete : returning, true));
+            elections.put(partition.name(), new RepairBatch.Election(newIsr(partition), true));
             topics.add(partition.topic());
         }
         return new RepairBatch(elections, topics);
+    }
+
+    /**
+     * With ELR, a fenced broker may only be in the ISR alone. Otherwise Kafka 4.0 and 4.1.0 can empty the ISR while the partition
+     * has no leader, note nobody as its last leader, and never elect one again.
+     */
+    private List<Integer> newIsr(Partition partition) {
+        List<Integer> complete = complete(partition);
+        List<Integer> returning = complete.stream().filter(this::returns).toList();
+        List<Integer> isr = returning.isEmpty() ? complete : returning;
+        if (!partition.leadership().rules().elr()) {
+            return isr;
+        }
+        boolean leaderIsFenced = !cluster.nodes().get(isr.get(0)).unfenced();
+        return leaderIsFenced ? isr.subList(0, 1) : isr.stream().filter(id -> cluster.nodes().get(id).unfenced()).toList();
     }
 
     /** Whether a partition can stay offline for a broker that does not return, although a complete replica does. */
