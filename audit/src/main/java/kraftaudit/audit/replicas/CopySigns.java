@@ -5,8 +5,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.VersionRange;
+import kraftaudit.reader.identity.CleanShutdown;
 import kraftaudit.reader.identity.CopyNotes;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.replay.CaptureHistory;
@@ -16,6 +23,7 @@ import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 import kraftaudit.replay.nodes.NodeStates;
@@ -32,6 +40,10 @@ final class CopySigns {
     private static final long FENCED_WITHIN_MS = 60_000;
     /** A node without a quorum logs that at least this often. */
     private static final long LOGS_EVERY_MS = 3_000;
+    /** The highest metadata.version of Kafka 3.6, whose clean-shutdown file is empty. */
+    private static final int WRITES_NO_EPOCH = 14;
+    /** That of Kafka 3.5. Up to 3.5.1, a broker writes the file even if it has loaded no log. */
+    private static final int ALWAYS_WRITES_FILE = 11;
 
     private CopySigns() {
     }
@@ -66,7 +78,7 @@ final class CopySigns {
         signs.put(Sign.BLOCKED, history.filter(BrokerCopy::isBlocked).isPresent());
         signs.put(Sign.SOME_DISK_CLOSED, node.disks().stream().anyMatch(Disk::stoppedInOrder));
         signs.put(Sign.ALL_DISKS_CLOSED, node.disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
-            .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(Disk::stoppedInOrder));
+            .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(disk -> wasClosed(disk, copy, cluster, registration)));
         signs.put(Sign.NEW_DISKS, copy.blank());
         signs.put(Sign.UNFORMATTED, copy.isUnformatted());
         signs.put(Sign.IN_LAST_EPOCH,
@@ -82,6 +94,27 @@ final class CopySigns {
         signs.values().removeIf(present -> !present);
         return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
             () -> lostWrites.test(copy));
+    }
+
+    /**
+     * Whether the process that registered last shut down cleanly. A clean-shutdown file of a later process says nothing about a
+     * crash before it, and the controller does not accept it.
+     */
+    private static boolean wasClosed(Disk disk, BrokerCopy copy, CaptureHistory cluster, Optional<Entity> registration) {
+        if (!disk.stoppedInOrder() || registration.isEmpty()
+            || !(registration.get().value("brokerEpoch") instanceof Value.Number epoch)) {
+            return disk.stoppedInOrder();
+        }
+        OptionalLong noted = disk.scan().flatMap(DirectoryScan::cleanShutdown).flatMap(FileReading::value)
+            .map(CleanShutdown::brokerEpoch).orElse(OptionalLong.empty());
+        if (noted.isPresent()) {
+            return noted.getAsLong() == epoch.number();
+        }
+        int level = cluster.main().stream().flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
+            .filter(registered -> registered.brokerId() == copy.id())
+            .flatMap(registered -> Stream.ofNullable(registered.features().get(LogState.METADATA_VERSION)))
+            .map(VersionRange::max).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
+        return level <= WRITES_NO_EPOCH && (level > ALWAYS_WRITES_FILE || copy.phase() == Broker.Phase.SHUT_DOWN);
     }
 
     private static boolean wasActiveLater(NodeCopy node, HeldOffsets log, Entity broker) {

@@ -15,6 +15,7 @@ import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Forecast;
 import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
@@ -27,9 +28,11 @@ final class ElectionForecast {
     private static final String UNCLEAN = "unclean.leader.election.enable";
     /** The highest metadata.version of Kafka 3.8. Up to that release, KRaft never elects an unclean leader by itself. */
     private static final int IGNORES_UNCLEAN = 20;
+    private static final int UNKNOWN_VOTER = -1;
 
     private final ClusterState state;
-    private final List<ServerSettings> controllers;
+    private final List<Integer> controllers;
+    private final Map<Integer, ServerSettings> settings;
     private final IntFunction<Liveness> liveness;
     private final Map<Integer, Broker.Phase> phases = new HashMap<>();
     private final boolean elr;
@@ -38,11 +41,16 @@ final class ElectionForecast {
     /** By the name of the topic and the number of replicas. */
     private final Map<Map.Entry<String, Integer>, Leadership.Rules> rulesByTopic = new HashMap<>();
 
-    /** @param newestLevel the highest metadata.version that a registered node supports; empty if that is unknown */
-    ElectionForecast(ClusterState state, List<BrokerCopy> nodes, IntFunction<Liveness> liveness, OptionalInt newestLevel) {
+    /**
+     * @param settings    by node
+     * @param newestLevel the highest metadata.version that a registered node supports; empty if that is unknown
+     */
+    ElectionForecast(ClusterState state, Map<Integer, ServerSettings> settings, NodeStates states, OptionalInt newestLevel) {
         this.state = state;
-        this.liveness = liveness;
-        controllers = nodes.stream().flatMap(node -> node.node().settings().stream()).filter(ServerSettings::isController)
+        this.settings = settings;
+        liveness = states::liveness;
+        Stream<Integer> voters = states.voters().isEmpty() ? Stream.of(UNKNOWN_VOTER) : states.voters().stream();
+        controllers = Stream.concat(voters, settings.keySet().stream().filter(id -> settings.get(id).isController())).distinct()
             .toList();
         state.entities(Kind.BROKER).forEach(broker -> phases.put(broker.nodeId(), Broker.of(state, broker).phase()));
         elr = state.entities(Kind.FEATURE).anyMatch(feature -> feature.name().equals("eligible.leader.replicas.version")
@@ -67,17 +75,36 @@ final class ElectionForecast {
     }
 
     private Leadership.Rules rules(Entity partition) {
-        int minIsr = settings(partition, MIN_ISR).filter(value -> value.matches("[0-9]{1,9}")).mapToInt(Integer::parseInt)
-            .findFirst().orElse(1);
-        boolean unclean = !ignoresUnclean && settings(partition, UNCLEAN).anyMatch("true"::equalsIgnoreCase);
+        // With ELR, which alone depends on it, Kafka keeps this setting in the metadata log.
+        int minIsr = controllers.stream().flatMap(id -> setting(partition, id, MIN_ISR, "1").stream())
+            .filter(value -> value.matches("[0-9]{1,9}")).mapToInt(Integer::parseInt).findFirst().orElse(1);
+        boolean unclean = !ignoresUnclean && controllers.stream().map(id -> setting(partition, id, UNCLEAN, "false"))
+            .anyMatch(value -> !value.orElse("unknown").equalsIgnoreCase("false"));
         return new Leadership.Rules(elr, Math.min(minIsr, partition.partitionState().replicas().count()), unclean);
     }
 
-    /** The controller decides, so a broker's own file does not count. Any controller can be the active one. */
-    private Stream<String> settings(Entity partition, String key) {
-        Optional<String> logged = Stream.of(state.setting(ConfigResource.topic(partition.topic().name()), key),
-            state.setting(ConfigResource.ALL_BROKERS, key)).filter(Value::isGiven).map(value -> value.toString().trim())
-            .findFirst();
-        return logged.isPresent() ? logged.stream() : controllers.stream().flatMap(file -> file.value(key).stream());
+    /** Whether unclean election only counts as on because the files do not show that it is off. */
+    boolean isUncleanAssumed(Entity partition) {
+        return leadership(partition).rules().unclean() && controllers.stream()
+            .noneMatch(id -> setting(partition, id, UNCLEAN, "false").filter("true"::equalsIgnoreCase).isPresent());
+    }
+
+    /**
+     * What a controller applies to a topic while it is the active one; empty if the files do not show it. A broker's own settings
+     * do not count.
+     */
+    private Optional<String> setting(Entity partition, int controller, String key, String byDefault) {
+        for (ConfigResource resource : List.of(ConfigResource.topic(partition.topic().name()), ConfigResource.broker(controller),
+            ConfigResource.ALL_BROKERS)) {
+            Value value = state.setting(resource, key);
+            if (value != Value.NONE) {
+                return value.isGiven() ? Optional.of(value.toString().trim()) : Optional.empty();
+            }
+        }
+        ServerSettings file = settings.get(controller);
+        if (file == null) {
+            return Optional.empty();
+        }
+        return file.leavesAtDefault(key) ? Optional.of(byDefault) : file.wholeValue(key).map(String::trim);
     }
 }

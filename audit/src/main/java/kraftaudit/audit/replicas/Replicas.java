@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.NodeCopy;
@@ -57,6 +59,7 @@ public final class Replicas {
     private final List<Change> changes;
     private final Elections elections;
     private final TextLogs textLogs;
+    private final Supplier<Map<Integer, ServerSettings>> settings;
     private final boolean outdated;
     private final Map<Integer, FolderSorting> brokers = new HashMap<>();
     /** By the partition, or by name and topic id if the metadata has none. */
@@ -81,6 +84,7 @@ public final class Replicas {
         List<NodeCopy> newest = outdated ? captured.withOtherHistories(history) : captured.newest(history);
         this.outdated = outdated;
         textLogs = captured.textLogs(history);
+        settings = () -> captured.settings(history);
         cluster = outdated ? allStopped(history) : history;
         nodes = newest.stream().map(node -> BrokerCopy.of(node, cluster, state)).toList();
         older = captured.all(history).stream().filter(node -> newest.stream().noneMatch(one -> one == node)).toList();
@@ -168,6 +172,11 @@ public final class Replicas {
         return forecast().leaders(partition, absent);
     }
 
+    /** Whether unclean election counts as on for a partition only because the files do not show that it is off. */
+    public boolean isUncleanAssumed(Entity partition) {
+        return forecast().isUncleanAssumed(partition);
+    }
+
     /** Who leads a partition and who may; empty if the records that would tell are missing. */
     @SuppressWarnings("exports")
     public Optional<Leadership> leadership(Entity partition) {
@@ -220,7 +229,7 @@ public final class Replicas {
                 .flatMap(main -> main.state().events().only(Event.RegisterBroker.class))
                 .map(registered -> registered.features().get(LogState.METADATA_VERSION)).filter(Objects::nonNull)
                 .mapToInt(VersionRange::max).max();
-            forecast = new ElectionForecast(state.orElseThrow(), nodes, this::liveness, newestLevel);
+            forecast = new ElectionForecast(state.orElseThrow(), settings.get(), states(), newestLevel);
         }
         return forecast;
     }

@@ -72,6 +72,11 @@ public final class NodeStates {
         return all.getOrDefault(node, named.contains(node) ? Liveness.STOPPED : Liveness.UNKNOWN);
     }
 
+    /** Empty if they are unknown. */
+    public List<Integer> voters() {
+        return voters;
+    }
+
     /** What the files of a node show; empty if it was not copied. */
     public Optional<NodeSigns> signs(int node) {
         return nodes.stream().filter(signs -> signs.id() == node).findFirst();

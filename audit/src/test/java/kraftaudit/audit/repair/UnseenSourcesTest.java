@@ -1,0 +1,47 @@
+package kraftaudit.audit.repair;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.replay.crash.RepairBatch;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real controller of Kafka 4.4.0 wrote these logs, and went on to elect broker 3, whose log is short. */
+class UnseenSourcesTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"controller-settings-unknown", "unclean-on-controller-id", "clean-file-of-other-epoch"})
+    void aStartThatCanElectTheShortReplicaGetsTheRepair(String capture) throws Exception {
+        RepairBatch batch = Planned.stopped(Planned.unpack(capture, folder)).batch();
+        assertEquals(Set.of("orders"), batch.topics());
+        assertFalse(batch.elections().get("orders-0").isr().contains(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',false", "unclean.leader.election.enable=false,false", "unclean.leader.election.enable=TRUE,true",
+        "unclean.leader.election.enable=${env:UNCLEAN},true"})
+    void onlyTheSettingsOfTheControllerShowThatUncleanElectionIsOff(String line, boolean repairs) throws Exception {
+        Planned.unpack("controller-settings-unknown", folder);
+        Files.writeString(folder.resolve("node7/server.properties"), """
+            node.id=7
+            process.roles=controller
+            listeners=CONTROLLER://127.0.0.1:9093
+            controller.listener.names=CONTROLLER
+            controller.quorum.voters=7@127.0.0.1:9093
+            log.dirs=/var/lib/kafka/data
+            """ + line + "\n");
+        Planned planned = Planned.stopped(folder);
+        assertEquals(repairs, planned.types().contains(Type.REPAIR_METADATA));
+        assertEquals(List.of(1, 2, 3, 7), planned.nodes(Type.START));
+    }
+}
