@@ -24,6 +24,9 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     /** The step before the start of voters that have forgotten what they acknowledged. */
     public static final Action WAIT_FOR_LEADER = of(Type.WAIT, "Wait until the quorum has a leader, which "
         + "`kafka-metadata-quorum.sh describe --status` shows.");
+    /** The way out for a node that is held for its faulty metadata log. */
+    public static final Action REFETCH = of(Type.REFETCH_METADATA, "Once the other voters have a leader, move "
+        + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");
 
     public Action {
         nodes = nodes.stream().filter(node -> node >= 0).distinct().sorted().toList();

@@ -153,7 +153,7 @@ final class Grouping {
         boolean unfounded = usual.holdsBack() && !scene.isOfCurrentCopy();
         Action.Type type = unfounded ? Action.Type.CHECK : usual;
         Assessment advised = assessment.needs(Action.of(type, scene.node(), advice));
-        return List.of(type == Action.Type.HOLD ? advised.needs(Scene.REFETCH.on(scene.node())) : advised);
+        return List.of(type == Action.Type.HOLD ? advised.needs(Action.REFETCH.on(scene.node())) : advised);
     }
 
     private static boolean isCrashedObserver(Optional<ClusterReport> cluster, List<Integer> ids) {

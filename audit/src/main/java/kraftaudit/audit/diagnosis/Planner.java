@@ -109,7 +109,8 @@ final class Planner {
      */
     private Optional<Action> verification(List<Action> plan) {
         List<Integer> repaired = nodesOf(Type.REPAIR_FILES).toList();
-        List<Task> changes = plan.stream().flatMap(action -> action.tasks().stream()
+        List<Task> changes = plan.stream().filter(action -> action.type().compareTo(Type.VERIFY) <= 0)
+            .flatMap(action -> action.tasks().stream()
             .filter(task -> task.done().filter(done -> action.type() != Type.VERIFY || !repaired.contains(done.node()))
                 .isPresent())).toList();
         List<Integer> changed = changes.stream().map(task -> task.done().orElseThrow().node()).distinct().toList();

@@ -42,6 +42,8 @@ public record Repairs(List<Action> actions, Repair repair) {
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());
         actions.removeIf(action -> !action.type().isHarmless() && !action.nodes().isEmpty()
             && held.containsAll(action.nodes()) && (!action.tasks().isEmpty() || hasOnlyEmptyDisks(analysis, action.nodes())));
+        // The repair gives its controllers their leader epochs itself.
+        repair.controllers().forEach(id -> actions.removeIf(action -> action.effects().contains(new Step.RestoreEpochs(id))));
         actions.addAll(RepairActions.of(analysis, model, repair, nodes::name));
         if (recovers(actions)) {
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);

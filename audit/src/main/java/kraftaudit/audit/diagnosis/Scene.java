@@ -19,9 +19,6 @@ import kraftaudit.replay.copy.CopyHistory;
 
 /** The nodes that have to do with a finding, and the steps that many diagnoses share. */
 record Scene(Finding finding, Optional<ClusterReport> cluster) {
-    /** What lifts the hold on a node whose own metadata log is at fault. */
-    static final Action REFETCH = Action.of(Type.REFETCH_METADATA, "Once the other voters have a leader, move "
-        + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");
 
     private Optional<CopyHistory> copy() {
         return cluster.flatMap(report -> report.cluster().copy(finding.where().copy()));
@@ -103,7 +100,7 @@ record Scene(Finding finding, Optional<ClusterReport> cluster) {
 
     /** Holds a node until it can fetch a new metadata log, and compares the copies meanwhile. */
     List<Action> holdUntilRefetched(String words) {
-        return isOfCurrentCopy() ? List.of(hold(words), compare(Type.CHECK), REFETCH.on(concerned()))
+        return isOfCurrentCopy() ? List.of(hold(words), compare(Type.CHECK), Action.REFETCH.on(concerned()))
             : List.of(hold(words), compare(Type.CHECK));
     }
 

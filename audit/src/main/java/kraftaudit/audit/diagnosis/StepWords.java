@@ -84,8 +84,7 @@ final class StepWords {
         if (pods.isPresent() && action.tasks().stream().anyMatch(task -> !task.files().isEmpty())) {
             return pods.get().command("run " + number, action.nodes());
         }
-        boolean movesAside = action.type() == Type.SAVE || action.type() == Type.REPAIR_FILES
-            || action.type() == Type.REPAIR_METADATA || action.type() == Type.VERIFY;
+        boolean movesAside = action.tasks().stream().anyMatch(task -> task.done().isPresent());
         return (movesAside ? "OLD=/path/outside/log-dirs " : "") + Script.ofRepair(Integer.toString(number));
     }
 

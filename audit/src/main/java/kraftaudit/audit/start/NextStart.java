@@ -99,6 +99,7 @@ public record NextStart(List<NodeStart> nodes, List<Problem> problems) {
         List<Problem> ofRestart = new ArrayList<>(CrashChecks.of(analysis,
             analysis.replicas().nodes().stream().flatMap(node -> byNode.get(node).stream()).toList()));
         ofRestart.addAll(EarlierRepairs.of(analysis));
+        ofRestart.addAll(RepairDamage.of(analysis));
         for (BrokerCopy node : analysis.replicas().nodes()) {
             Optional<CopyHistory> copy = BrokerCopy.history(node.node(), analysis.cluster());
             Predicate<Problem> isOwn = problem -> problem.node() >= 0 && problem.node() == node.id();

@@ -24,6 +24,10 @@ public sealed interface Step {
     record Install(int node, RepairBatch batch) implements Step {
     }
 
+    /** Gives a controller the leader epochs back that an earlier repair took away. */
+    record RestoreEpochs(int node) implements Step {
+    }
+
     record Start(int node) implements Step {
     }
 }
