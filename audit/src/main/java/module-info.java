@@ -37,6 +37,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;
     exports kraftaudit.audit.quote to kraftaudit.gui;
+    exports kraftaudit.audit.watermarks to kraftaudit.gui;
 
     // JSON is written from records, options are read into fields.
     opens kraftaudit.audit.diagnosis to com.fasterxml.jackson.databind;

@@ -19,6 +19,7 @@ import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
@@ -139,6 +140,25 @@ public final class KraftAudit implements AutoCloseable {
      */
     public List<ClusterIdSpan> clusterIdCheck(CaptureHistory cluster) throws IOException {
         return table(cluster).clusterIdCheck();
+    }
+
+    /**
+     * The voters, their proof and the cluster id check on every branch, the main branch first. High watermarks that no copy
+     * shows, and the records of a lost branch, have no span.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<QuorumSpan> quorum(CaptureHistory cluster) throws IOException {
+        return table(cluster).spans();
+    }
+
+    /**
+     * The spans of {@link #quorum(CaptureHistory)} that have one high watermark: in a split, one for each side that reaches it.
+     *
+     * @throws IOException if a file can no longer be read
+     */
+    public List<QuorumSpan> quorum(CaptureHistory cluster, long highWatermark) throws IOException {
+        return quorum(cluster).stream().filter(span -> span.first() <= highWatermark && highWatermark <= span.last()).toList();
     }
 
     private QuorumTable table(CaptureHistory cluster) throws IOException {

@@ -34,6 +34,9 @@ final class FoundProfile {
     /** What {@code kafka-storage random-uuid} prints. */
     private static final Pattern GENERATED_ID = Pattern.compile("[A-Za-z0-9_-]{22}");
 
+    /** For files in which the assumed key belongs to another record that only has the same shape. No Kafka uses it. */
+    private static final int NO_KEY = Short.MAX_VALUE;
+
     private FoundProfile() {
     }
 
@@ -72,7 +75,9 @@ final class FoundProfile {
             .filter(key -> key.getValue().stream().anyMatch(formatted::contains));
         Stream<Map.Entry<Integer, Set<String>>> plausible = underOtherKeys.entrySet().stream()
             .filter(key -> underAssumedKey.isEmpty() && key.getValue().stream().allMatch(GENERATED_ID.asMatchPredicate()));
-        return Stream.concat(matching, plausible).map(Map.Entry::getKey).findFirst().orElse(assumed.apiKey());
+        boolean foreign = assumed.tentative() && !underAssumedKey.isEmpty()
+            && underAssumedKey.stream().noneMatch(GENERATED_ID.asMatchPredicate());
+        return Stream.concat(matching, plausible).map(Map.Entry::getKey).findFirst().orElse(foreign ? NO_KEY : assumed.apiKey());
     }
 
     private static void add(List<Event> events, Map<Integer, Set<String>> idsByKey) {
@@ -120,7 +125,7 @@ final class FoundProfile {
             .flatMapToInt(FoundProfile::level).filter(level -> level > unsupported);
         OptionalInt lowest = IntStream.concat(written.stream().mapToInt(Written::level), inCheckpoints).min();
         if (lowest.isEmpty()) {
-            return Profiles.withKey(assumed, key);
+            return key == NO_KEY ? assumed : Profiles.withKey(assumed, key);
         }
         int found = lowest.getAsInt();
         if (key != assumed.apiKey()) {

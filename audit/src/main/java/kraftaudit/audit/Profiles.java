@@ -17,8 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.JsonTree;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
 
 /** Profiles of KIP-1262: the built-in ones, and those in the user's files. */
 public final class Profiles {
@@ -95,6 +99,22 @@ public final class Profiles {
     public static Optional<Profile> replacedBy(Profile profile) {
         return BUILT_IN.stream().filter(assumed -> !profile.chosen() && profile.name().equals(assumed.name() + AS_FOUND))
             .findFirst();
+    }
+
+    /**
+     * Whether only a guess says that a level requires the record: the user gave no profile, and no file of the cluster has such a
+     * record, not even one that was aborted or lost. Then a missing record leaves the check undecided.
+     */
+    public static boolean isGuess(Profile profile, CaptureHistory cluster) {
+        return profile.tentative() && Stream.concat(cluster.copies().stream().map(CopyHistory::scan),
+            cluster.others().stream().map(CaptureHistory.OtherDirectory::scan)).flatMap(node -> node.scans().stream())
+            .flatMap(file -> file.events().stream()).noneMatch(Event.ClusterId.class::isInstance);
+    }
+
+    /** Why a level without the record is undecided if the profile {@link #isGuess}, and which option decides it. */
+    public static String whyUndecided(Profile profile, int level) {
+        return "there is no cluster id record, and KIP-1262 has not settled whether metadata.version "
+            + MetadataVersions.shown(level) + " requires one; to require it, add --profile " + profile.name();
     }
 
     static boolean isBuiltIn(Profile profile) {

@@ -54,9 +54,9 @@ class SamplesAuditTest {
         assertEquals(1, findings.size(), findings::toString);
         Finding finding = findings.get(0);
         assertEquals(Severity.VIOLATION, finding.severity());
-        Finding tentative = weighty(audit("made/" + sample, Profiles.builtIn().get(0))).get(0);
-        assertEquals(Severity.IRREGULAR, tentative.severity(),
-            "no release has the KIP, and nobody asked for its profile by name");
+        // No release has the KIP and nobody asked for its profile, so only files that have the record can fail.
+        assertEquals(sample.equals("never") ? List.of() : List.of(Severity.IRREGULAR),
+            weighty(audit("made/" + sample, Profiles.builtIn().get(0))).stream().map(Finding::severity).toList());
         assertEquals(rule, finding.ruleId());
         String message = Rules.find(rule).orElseThrow().message(finding);
         assertTrue(message.contains(says), message);

@@ -39,7 +39,7 @@ class SegmentAndVotersFilesTest {
         }
         AuditReport report = Auditing.audit(folder, Auditing.DEFAULT);
         assertEquals("[1, 2, 4] on node1; [1, 2, 3] on node2, node3", Auditing.finding(report, "I08").found());
-        assertTrue(report.clusters().get(0).cluster().main().orElseThrow().spans().get(0).voters().isEmpty(),
+        assertTrue(report.clusters().get(0).cluster().main().orElseThrow().lastVoters().isEmpty(),
             "nobody guesses whose list is right");
     }
 }

@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -10,9 +11,9 @@ import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSpan;
 
 /** One line below the timeline: where the cursor is, and the committed voters and the check of the cluster id there. */
 final class CursorStrip extends HBox {
@@ -38,26 +39,29 @@ final class CursorStrip extends HBox {
 
     private void fill() {
         long h = model.cursor().get();
-        facts.getChildren().setAll(FactGrid.text(place(h), "answer"));
+        boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
+        facts.getChildren().setAll(FactGrid.text(place(h, lost), "answer"));
         if (h == ClusterViewModel.NONE) {
             return;
         }
-        Optional<VoterSpan> committed = StatePane.committed(model, h);
-        Optional<QuorumRow> row = explorer.quorumAt(h);
-        boolean split = row.flatMap(QuorumRow::facts).filter(QuorumRow.Facts::disputed).isPresent();
-        fact("Committed voters", committed.map(span -> QuorumWords.voters(span) + " ("
-            + (split ? "split" : span.status().map(EntryWords::word).orElse("by configuration")) + ")").orElse("unknown"), split);
+        List<VoterAnswer> answers = StatePane.committed(model, h);
+        answers.forEach(answer -> fact("Committed voters" + StatePane.whose(model, answers, answer), QuorumWords.answer(answer),
+            answer.disputed()));
+        if (answers.isEmpty()) {
+            fact("Committed voters", "unknown", false);
+        }
+        Optional<QuorumRow> row = explorer.quorumAt(StatePane.highWatermark(model, h)).stream().findFirst();
         fact("Cluster id check", row.map(QuorumWords::check).orElse("not examined"),
             row.filter(its -> its.clusterIdResult() == ClusterIdSpan.Result.FAIL).isPresent());
     }
 
-    private String place(long h) {
+    private String place(long h, boolean lost) {
         if (h <= 0) {
             return h == ClusterViewModel.NONE ? "No moment chosen" : "Before the first record";
         }
         String time = Digits.clock(model);
-        return "High watermark " + Digits.grouped(h) + (time.isEmpty() ? "" : ", " + time) + model.statusAtCursor()
-            .filter(status -> status != Status.PROVEN).map(status -> ", " + EntryWords.word(status)).orElse("");
+        return (lost ? "Lost record at offset " + Digits.grouped(h - 1) : "High watermark " + Digits.grouped(h))
+            + (time.isEmpty() ? "" : ", " + time);
     }
 
     private void fact(String question, String answer, boolean fails) {

@@ -1,6 +1,5 @@
 package kraftaudit.gui;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,21 +18,20 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.answers.VoterDifference;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.ProofText;
 import kraftaudit.audit.report.VoterChangesText;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.gui.model.Session;
-import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Evidence;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
 
 /** The quorum at the cursor: committed and appended voters, leader, levels and proofs, and what changed since the pin. */
@@ -117,15 +115,17 @@ final class MomentPane extends VBox {
         boolean several = moment.branches().size() > 1;
         QuorumMoment.OnBranch first = moment.branches().get(0);
         Optional<VoterSpan> span = first.committed();
-        FactGrid.row(grid, "committed voters", value(span.flatMap(VoterSpan::voters)),
-            span.map(this::status).orElse(new Label("")));
+        List<VoterAnswer> answers = StatePane.committed(model, moment.highWatermark());
+        answers.forEach(answer -> FactGrid.row(grid, "committed voters" + StatePane.whose(model, answers, answer),
+            value(answer.span().voters()), FactGrid.text(QuorumWords.terms(answer)
+                + answer.span().record().map(record -> StatePane.at(record.offset())).orElse(""), "small")));
         for (QuorumMoment.OnBranch on : moment.branches()) {
             FactGrid.row(grid, several ? "appended, " + on.branch().copies().stream().sorted().collect(Collectors.joining(" "))
                 : "appended voters", value(on.appended()), appended(on));
-            VoterSet from = span.flatMap(VoterSpan::voters).orElse(new VoterSet(List.of()));
-            boolean known = span.flatMap(VoterSpan::voters).isPresent() && on.appended().isPresent();
-            FactGrid.wide(grid, "difference", known ? difference(from.changeTo(on.appended().get()), "none")
-                : FactGrid.text("unknown", "small"));
+            Optional<VoterSet> from = span.flatMap(VoterSpan::voters);
+            String change = difference(from, on.appended());
+            FactGrid.wide(grid, "difference", !change.isEmpty() ? FactGrid.text(change, "alarm")
+                : FactGrid.text(from.isPresent() && on.appended().isPresent() ? "none" : "unknown", "small"));
         }
         return grid;
     }
@@ -134,11 +134,6 @@ final class MomentPane extends VBox {
 
     private Node branch(QuorumMoment.OnBranch on, long h) {
         GridPane grid = FactGrid.grid();
-        if (!on.branch().main()) {
-            Optional<VoterSpan> span = on.committed();
-            FactGrid.row(grid, "voters below it", value(span.flatMap(VoterSpan::voters)),
-                span.map(this::status).orElse(new Label("")));
-        }
         FactGrid.row(grid, "leader, epoch", strong(on.leader().map(l -> Integer.toString(l.id())).orElse("unknown")
             + (on.epoch().isPresent() ? " in epoch " + on.epoch().getAsInt() : "")), new Label(""));
         FactGrid.wide(grid, "record below it", proofs(on, h));
@@ -163,16 +158,6 @@ final class MomentPane extends VBox {
         return strong(voters.map(Words::ids).orElse("unknown"));
     }
 
-    private Node status(VoterSpan span) {
-        if (span.status().isEmpty()) {
-            return FactGrid.text(span.source() == VoterSource.STATIC ? "by configuration: " + span.why() : span.why(), "small");
-        }
-        String proofs = span.proofs().stream().map(ProofKind::name).collect(Collectors.joining(", "));
-        String at = span.record().map(r -> r.offset() < 0 ? " · by the zero checkpoint" : " · record at " + r.offset())
-            .orElse("");
-        return chip(span.status().get(), span.status().get() + at + (proofs.isEmpty() ? "" : " · " + proofs));
-    }
-
     private Node appended(QuorumMoment.OnBranch on) {
         if (on.appendedStatus().isEmpty()) {
             return new Label("");
@@ -190,23 +175,10 @@ final class MomentPane extends VBox {
         return box;
     }
 
-    private static Label difference(VoterChange change, String same) {
-        String words = difference(change);
-        return words.isEmpty() ? FactGrid.text(same, "small") : FactGrid.text(words, "alarm");
-    }
-
-    private static String difference(VoterChange change) {
-        List<String> parts = new ArrayList<>();
-        part(parts, "+ ", change.added(), "");
-        part(parts, "− ", change.removed(), "");
-        part(parts, "~ ", change.updated(), " (new endpoints or version range)");
-        return String.join("   ", parts);
-    }
-
-    private static void part(List<String> parts, String sign, List<Voter> voters, String what) {
-        if (!voters.isEmpty()) {
-            parts.add(sign + voters.stream().map(v -> Integer.toString(v.id())).collect(Collectors.joining(", ")) + what);
-        }
+    /** Empty if the sets are equal, or one is unknown. */
+    private static String difference(Optional<VoterSet> from, Optional<VoterSet> to) {
+        return from.flatMap(before -> to.map(after -> VoterDifference.between(before, after)))
+            .filter(change -> !change.isEmpty()).map(VoterDifference::text).orElse("");
     }
 
     private Node proofs(QuorumMoment.OnBranch on, long h) {
@@ -250,7 +222,7 @@ final class MomentPane extends VBox {
         }
         Optional<VoterSet> old = before.get().committed().flatMap(VoterSpan::voters);
         Optional<VoterSet> now = after.get().committed().flatMap(VoterSpan::voters);
-        String change = old.isPresent() && now.isPresent() ? difference(old.get().changeTo(now.get())) : "";
+        String change = difference(old, now);
         FactGrid.row(grid, "committed voters", strong(change.isEmpty() ? "same" : change),
             FactGrid.text(old.map(Words::ids).orElse("unknown") + "  →  " + now.map(Words::ids).orElse("unknown"), "small"));
         FactGrid.row(grid, "leader, epoch", strong(led(before.get()).equals(led(after.get())) ? "same" : "changed"),

@@ -18,6 +18,7 @@ import kraftaudit.audit.recover.Planner;
 import kraftaudit.audit.recover.RecoveryRefused;
 import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 
 /** Asks for the new voters and shows the plan that {@code recover --plan} prints. It writes nothing. */
@@ -54,8 +55,7 @@ final class RecoverSheet {
     }
 
     private boolean isVoter(int id) {
-        return cluster.main().stream().flatMap(main -> main.spans().stream()).reduce((a, b) -> b).flatMap(span -> span.voters())
-            .map(set -> set.ids().contains(id)).orElse(true);
+        return cluster.main().flatMap(Branch::lastVoters).map(set -> set.ids().contains(id)).orElse(true);
     }
 
     private void fill() {

@@ -13,13 +13,15 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.English;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
@@ -65,10 +67,12 @@ final class StatePane extends ScrollPane {
         // A record of another branch was written under the leader of that branch.
         QuorumMoment.OnBranch at = model.selected().get().map(item -> item.locator().copy())
             .flatMap(copy -> branches.stream().filter(on -> on.branch().copies().contains(copy)).findFirst()).orElse(main);
-        Optional<VoterSpan> span = committed(model, h);
-        Optional<VoterSet> committed = span.flatMap(VoterSpan::voters);
-        fact("Committed voters", ids(committed), span.map(StatePane::status).orElse("not proven"),
-            span.flatMap(VoterSpan::status));
+        List<VoterAnswer> answers = committed(model, h);
+        for (VoterAnswer answer : answers) {
+            fact("Committed voters" + whose(model, answers, answer), ids(answer.span().voters()), QuorumWords.terms(answer)
+                + answer.span().record().map(record -> at(record.offset())).orElse(""), answer.status());
+        }
+        Optional<VoterSet> committed = answers.stream().findFirst().flatMap(answer -> answer.span().voters());
         for (QuorumMoment.OnBranch on : branches) {
             Optional<VoterChange> change = committed.flatMap(set -> on.appended().map(set::changeTo));
             String reason = word(on.appendedStatus()) + at(on.appendedAt().offset());
@@ -88,21 +92,24 @@ final class StatePane extends ScrollPane {
             "kraft.version " + at.levels().get("kraft.version"), Optional.empty());
     }
 
-    /** The committed voters at a high watermark. */
-    static Optional<VoterSpan> committed(ClusterViewModel model, long h) {
-        return QuorumMoment.of(model.report().cluster(), h).branches().stream().findFirst()
-            .flatMap(QuorumMoment.OnBranch::committed).flatMap(span -> decided(model, span));
+    /**
+     * The answers at the cursor, one for each branch that is not lost. While a leader wrote records that were lost, its high
+     * watermark got no further than the fork.
+     */
+    static List<VoterAnswer> committed(ClusterViewModel model, long h) {
+        return Watermarks.at(model.report().cluster(), highWatermark(model, h)).stream()
+            .filter(answer -> answer.reached() != Status.LOST).toList();
     }
 
-    /** The span itself, or the last one before it that is not undecided: nobody knows whether its voters were ever committed. */
-    private static Optional<VoterSpan> decided(ClusterViewModel model, VoterSpan at) {
-        return !isUndecided(at) ? Optional.of(at) : model.report().cluster().main().stream()
-            .flatMap(main -> main.spans().stream()).filter(span -> span.to() < at.from() && !isUndecided(span))
-            .reduce((earlier, later) -> later);
+    static long highWatermark(ClusterViewModel model, long h) {
+        boolean lost = model.statusAtCursor().equals(Optional.of(Status.LOST));
+        return lost ? model.branchAtCursor().orElseThrow().forkOffset().orElse(h) : h;
     }
 
-    private static boolean isUndecided(VoterSpan span) {
-        return span.status().equals(Optional.of(Status.UNPROVEN));
+    /** Names the branch of an answer, unless only the main one has any. */
+    static String whose(ClusterViewModel model, List<VoterAnswer> answers, VoterAnswer answer) {
+        return answers.size() == 1 && answer.branch().isMain() ? ""
+            : " " + QuorumWords.whose(model.report().cluster(), answer.branch());
     }
 
     /** Brokers that are gone, and partitions without a leader or with too few copies in sync. */
@@ -151,11 +158,6 @@ final class StatePane extends ScrollPane {
 
     private static String ids(Optional<VoterSet> voters) {
         return voters.map(Words::ids).orElse("unknown");
-    }
-
-    private static String status(VoterSpan span) {
-        return span.status().isEmpty() ? "by configuration"
-            : word(span.status()) + span.record().map(r -> at(r.offset())).orElse("");
     }
 
     private static String word(Optional<Status> status) {

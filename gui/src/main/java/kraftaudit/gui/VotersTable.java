@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Branch;
@@ -42,13 +43,15 @@ final class VotersTable {
         return line.aside().map(change -> change.offset() + 1).orElseGet(() -> line.row().orElseThrow().first().orElse(0));
     }
 
-    /** On another branch that is its latest change before the cursor, if it has one. */
+    /** On a lost branch that is its latest change before the cursor, if it has one. */
     private static Optional<QuorumLine> atCursor(List<QuorumLine> lines, ClusterViewModel model) {
         long h = model.cursor().get();
         List<String> aside = model.branchAtCursor().filter(branch -> !branch.isMain()).map(Branch::holders).orElse(List.of());
         return lines.stream().filter(line -> first(line) <= h)
             .filter(line -> line.aside().filter(change -> !Collections.disjoint(change.holders(), aside)).isPresent())
             .reduce((earlier, later) -> later)
-            .or(() -> lines.stream().filter(line -> line.row().filter(row -> row.holds(h)).isPresent()).findFirst());
+            .or(() -> lines.stream().filter(line -> line.row().filter(row -> row.holds(h)).isPresent())
+                .max(Comparator.comparing(line -> line.row().flatMap(QuorumRow::facts).map(facts -> facts.voters().branch())
+                    .equals(model.branchAtCursor()))));
     }
 }

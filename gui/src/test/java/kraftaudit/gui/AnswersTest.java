@@ -78,11 +78,11 @@ class AnswersTest {
 
     @Test
     void theCursorStandsWhereTheCheckFails() {
-        opened.open("mv-4.5-without-cluster-id");
-        assertTrue(opened.words("verdict").contains("FAILS at high watermarks 12 to 24"), opened.words("verdict"));
-        assertTrue(opened.words("cursor").matches("(?s)High watermark 12,.*FAILS: missing.*"), opened.words("cursor"));
+        opened.open("made/later-batch");
+        assertTrue(opened.words("verdict").contains("FAILS at high watermarks 9 to 11"), opened.words("verdict"));
+        assertTrue(opened.words("cursor").matches("(?s)High watermark 9,.*FAILS: missing.*"), opened.words("cursor"));
         assertEquals(List.of("cluster id check: FAILS: missing"), redBars());
-        selects("12 to 24");
+        selects("9 to 11");
     }
 
     @Test

@@ -49,13 +49,12 @@ class IncidentTest {
         assertTrue(opened.entries().stream().noneMatch(Entry.Led.class::isInstance), opened.entries().toString());
     }
 
-    /** Controller 1 came back with another port. The audit says that this is not proven, and that the voters are proven. */
+    /** Controller 1 came back with another port. Nothing proves that this record was committed. */
     @Test
     void anUndecidedChangeIsNotCalledCommitted() {
         opened.open("dynamic-4.1");
         String state = opened.state();
-        assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 2\n"), state);
-        assertTrue(state.contains("Last change\nupdates 1\nnot proven, offset 38\n"), state);
+        assertTrue(state.contains("Committed voters\n1, 2, 3\nif it was reached, offset 38\n"), state);
     }
 
     @Test
@@ -77,7 +76,8 @@ class IncidentTest {
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("epoch 4 · leader 3", besideTheAxis("epochs"), "its only record is the last one of the log");
-        assertTrue(opened.words("drawer").startsWith("High watermark 480, 09:12:33Z, not proven"), opened.words("drawer"));
+        assertTrue(opened.words("drawer").startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (if it was reached)"),
+            opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
             opened.state());
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());

@@ -61,10 +61,10 @@ class LanesTest extends LostVoterChange {
         robot.clickOn(name("node2, node3"));
         opened.settle();
         assertFalse(lines().contains("node2"));
-        assertFalse(lines().contains("voter 1"), "the set of voters says the same");
+        assertTrue(lines().contains("voter 1") && lines().contains("voter 4"), "open, because the voters changed");
         robot.clickOn(name("committed voters"));
         opened.settle();
-        assertTrue(lines().contains("voter 1") && lines().contains("voter 4"), lines().toString());
+        assertFalse(lines().contains("voter 1"), lines().toString());
     }
 
     /** Shows the rows that others stand for. */
@@ -96,7 +96,7 @@ class LanesTest extends LostVoterChange {
         opened.settle();
         robot.clickOn("Show all lanes in their usual order (L)");
         opened.settle();
-        assertFalse(lines().contains("voter 2"), "closed, as at first");
+        assertTrue(lines().indexOf("voter 2") > 3, "in its place, as at first");
         openAll();
         assertTrue(lines().indexOf("voter 1") < lines().indexOf("voter 2"), lines().toString());
     }

@@ -7,8 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
-import kraftaudit.audit.rules.Rules;
+import kraftaudit.KraftAudit;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.answers.QuorumSpan;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.QuorumMoment;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.replay.CaptureHistory;
@@ -16,6 +21,8 @@ import kraftaudit.replay.Status;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.written.Samples;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The quorum at the cursor, compared with what the live quorum said (about.md of the sample). */
 class QuorumMomentTest {
@@ -25,6 +32,23 @@ class QuorumMomentTest {
 
     private static List<Integer> ids(Optional<VoterSet> set) {
         return set.map(s -> List.copyOf(s.ids())).orElse(List.of());
+    }
+
+    @ParameterizedTest
+    @MethodSource("kraftaudit.written.Samples#names")
+    void theWindowHasTheAnswerOfTheLibraryAtEveryHighWatermark(String sample) throws Exception {
+        try (KraftAudit audit = KraftAudit.read(Samples.folder(sample))) {
+            CaptureHistory cluster = audit.clusters().get(0);
+            ClusterReport report = audit.audit().clusters().get(0);
+            ClusterViewModel model = new ClusterViewModel(report, Timeline.of(report));
+            List<QuorumSpan> spans = audit.quorum(cluster);
+            for (long h : spans.stream().flatMapToLong(span -> LongStream.rangeClosed(span.first(), span.last())).toArray()) {
+                assertEquals(spans.stream().filter(span -> span.first() <= h && h <= span.last())
+                    .map(span -> List.of(span.voters(), span.status(), span.reached(), span.actedOn())).toList(),
+                    StatePane.committed(model, h).stream()
+                    .map(answer -> List.of(answer.ids(), answer.status(), answer.reached(), answer.actedOn())).toList());
+            }
+        }
     }
 
     @Test

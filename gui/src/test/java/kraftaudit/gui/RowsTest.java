@@ -61,8 +61,10 @@ class RowsTest {
     }
 
     @Test
-    void theSetsOfVotersStandForTheSingleVoters() throws Exception {
-        assertEquals(List.of("committed voters", "voters"), rows(model(Samples.folder("lost-voter-change")), Group.VOTERS));
+    void singleVotersAreShownOnlyIfTheyChanged() throws Exception {
+        assertEquals(List.of("committed voters"), rows(model(Samples.folder("static-3.9")), Group.VOTERS));
+        assertEquals(List.of("committed voters", "voters", "voter 1", "voter 2", "voter 3", "voter 4"),
+            rows(model(Samples.folder("lost-voter-change")), Group.VOTERS));
     }
 
     @Test

@@ -53,13 +53,13 @@ class WindowTest extends LostVoterChange {
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nproven, offset 46"), state);
         assertTrue(state.contains("Appended on node1, node4\n1, 2, 3, 4\nlost, offset 54"), state);
-        assertTrue(opened.words("drawer").startsWith("High watermark 55, 20:06:59Z, lost\n"), opened.words("drawer"));
+        assertTrue(opened.words("drawer").startsWith("Lost record at offset 54, 20:06:59Z\n"), opened.words("drawer"));
         assertEquals(55, model().cursor().get(), "the cursor stands right behind the lost record");
         assertEquals(Optional.of(Status.LOST), model().selected().get().orElseThrow().status());
         String moment = moment();
         assertTrue(moment.contains("1, 2, 3\n"), moment);
         assertTrue(moment.contains("1, 2, 3, 4\n") && moment.contains("LOST · record at 54 on node1, node4")
-            && moment.contains("+ 4"), moment);
+            && moment.contains("adds 4"), moment);
     }
 
     @Test
@@ -325,7 +325,7 @@ class WindowTest extends LostVoterChange {
         assertEquals(44, model().pin().get());
         String moment = moment();
         assertTrue(moment.contains("From the pin at 44 to 47"), moment);
-        assertTrue(moment.contains("1, 2  →  1, 2, 3") && moment.contains("+ 3"), moment);
+        assertTrue(moment.contains("1, 2  →  1, 2, 3") && moment.contains("adds 3"), moment);
         robot.press(KeyCode.SHIFT).push(KeyCode.LEFT).release(KeyCode.SHIFT);
         opened.settle();
         assertEquals(37, model().cursor().get());
@@ -365,7 +365,7 @@ class WindowTest extends LostVoterChange {
         robot.moveTo(screen(55, "voter 4 Fv7PRm52uQx2lJyIZdTz6A"));
         opened.settle();
         String card = opened.words("card");
-        assertTrue(card.startsWith("lost, only on node1 and node4\n") && card.contains("high watermarks 55 to 58"), card);
+        assertTrue(card.startsWith("lost, only on node1 and node4\n") && card.contains("offsets 54 to 57"), card);
         assertTrue(card.contains("The record was written by a leader that was then replaced"), "as explain LOST says: " + card);
         Optional<Picture.Hit> hit = opened.get(() -> {
             Point2D local = opened.view().timeline().screenToLocal(screen(55, "voter 4 Fv7PRm52uQx2lJyIZdTz6A"));

@@ -2,12 +2,14 @@ package kraftaudit.replay;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.VoterSet;
 
 /** One history of a cluster's log, from the first offset that any copy holds to the end of the longest copy. */
 public final class Branch {
@@ -88,14 +90,29 @@ public final class Branch {
     }
 
     /**
-     * Committed voters. On the main branch they start at high watermark 0, on another branch at its first voters record after
-     * the fork.
+     * Committed voters. On the main branch they start at high watermark 0, on another branch at its first change of the voters
+     * after the fork.
      */
     public List<VoterSpan> spans() {
         return spans;
     }
 
-    /** The voters while kraft.version was 0. */
+    /** The voters of the next election, as far as this branch shows them. */
+    public Optional<VoterSet> lastVoters() {
+        return spans.isEmpty() ? Optional.empty() : asConfigured(spans.get(spans.size() - 1)).voters();
+    }
+
+    /** A static span with the voters of the latest settings, which need not be those of its own time. */
+    public VoterSpan asConfigured(VoterSpan span) {
+        if (span.source() != VoterSource.STATIC) {
+            return span;
+        }
+        Optional<VoterSet> voters = Optional.of(staticVoters.ids()).filter(ids -> !ids.isEmpty()).map(VoterSpans::fixedSet);
+        return new VoterSpan(span.from(), span.to(), span.source(), span.status(), span.proofs(), voters, span.record(),
+            span.kraftVersion(), span.copies(), staticVoters.source());
+    }
+
+    /** The latest voters while kraft.version was 0. {@link #spans} has the earlier ones. */
     public StaticVoters staticVoters() {
         return staticVoters;
     }

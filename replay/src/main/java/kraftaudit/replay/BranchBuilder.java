@@ -77,13 +77,10 @@ final class BranchBuilder {
         List<Branch> branches = new ArrayList<>();
         for (Branch branch : half.branches()) {
             OptionalLong fork = branches.isEmpty() ? OptionalLong.empty() : fork(branch, branches);
-            long end = Math.max(branch.held().endOffset(), newestCheckpoint(half, branch));
-            boolean ownStaticSet = fork.isPresent() && !branch.staticVoters().ids().equals(branches.get(0).staticVoters().ids());
-            List<VoterSpan> spans = VoterSpans.of(half, branch, fork.orElse(-1), end, ownStaticSet);
+            List<VoterSpan> spans = VoterSpans.of(half, branch, fork.orElse(-1), end(half, branch), false);
             if (fork.isEmpty() && !half.conflict()) {
                 for (Branch other : half.branches().subList(1, half.branches().size())) {
-                    spans = ProvenVoters.filledIn(spans, other,
-                        VoterSpans.of(half, other, -1, Math.max(other.held().endOffset(), newestCheckpoint(half, other)), false));
+                    spans = ProvenVoters.filledIn(spans, other, VoterSpans.of(half, other, -1, end(half, other), false));
                 }
             }
             branches.add(new Branch(branch.held(), branch.state(), branch.copies(), holders(half, branch, fork), fork,
@@ -109,9 +106,10 @@ final class BranchBuilder {
             .filter(OptionalLong::isPresent).findFirst().orElse(OptionalLong.of(branch.held().startOffset()));
     }
 
-    private static long newestCheckpoint(CaptureHistory half, Branch branch) {
+    /** The highest high watermark of a branch: the end of its log, or of a checkpoint beyond it. */
+    static long end(CaptureHistory half, Branch branch) {
         return half.copies().stream().filter(r -> branch.copies().contains(r.id().name()))
-            .flatMap(r -> r.checkpoints().stream()).filter(CheckpointFacts::usable).mapToLong(c -> c.id().endOffset()).max()
-            .orElse(0);
+            .flatMap(r -> r.checkpoints().stream()).filter(CheckpointFacts::usable).mapToLong(c -> c.id().endOffset())
+            .reduce(branch.held().endOffset(), Math::max);
     }
 }

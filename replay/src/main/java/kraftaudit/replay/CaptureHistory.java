@@ -67,6 +67,17 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
         return branches.stream().findFirst();
     }
 
+    /** Whether the log has the cluster id at its end, so that brokers and observers need not be formatted (KIP-1262). */
+    public boolean recordsClusterId() {
+        return main().flatMap(main -> main.state().clusterId().at(Long.MAX_VALUE).value()).isPresent();
+    }
+
+    /** The voters at every high watermark that a branch has of its own: from its fork on, even if they do not change there. */
+    public List<VoterSpan> spansOf(Branch branch) {
+        return branch.isMain() ? branch.spans()
+            : VoterSpans.of(this, branch, branch.forkOffset().orElseThrow(), BranchBuilder.end(this, branch), true);
+    }
+
     /**
      * Exclusive end of what the cluster is proven to have committed. It is that of the main branch, unless a checkpoint is ahead
      * of a log with undecided records: the checkpoint is committed, but nothing ties it to those records.
@@ -99,7 +110,15 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
                 return Status.PROVEN;
             }
         }
-        return !conflict && branches.stream().anyMatch(branch -> branch.excludes(offset, epoch)) ? Status.LOST : Status.UNPROVEN;
+        boolean excluded = !conflict
+            && branches.stream().anyMatch(branch -> branch.excludes(offset, epoch) && !isOfOtherQuorum(branch, offset, epoch));
+        return excluded ? Status.LOST : Status.UNPROVEN;
+    }
+
+    /** Static voters with another list can commit a record without a single voter of the branch that excludes it. */
+    private boolean isOfOtherQuorum(Branch excluding, long offset, int epoch) {
+        return branches.stream().filter(other -> other != excluding && other.held().epochAt(offset).equals(OptionalInt.of(epoch)))
+            .anyMatch(other -> other.staticVoters().mayMiss(excluding.staticVoters()));
     }
 
     /**

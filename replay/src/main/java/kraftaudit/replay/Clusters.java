@@ -21,6 +21,7 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
@@ -155,7 +156,14 @@ final class Clusters {
 
     static OptionalInt nodeId(DirectoryScan scan) {
         Optional<MetaProperties> meta = scan.metaProperties().flatMap(f -> f.value());
-        return meta.isPresent() ? meta.get().nodeId() : OptionalInt.empty();
+        return meta.isPresent() ? meta.get().nodeId()
+            : besideMissingClusterId(scan, "node.id").stream().mapToInt(Integer::parseInt).findFirst();
+    }
+
+    /** A value of a meta.properties that Kafka refuses only because it has no cluster.id. It still says whose log this is. */
+    private static Optional<String> besideMissingClusterId(DirectoryScan scan, String key) {
+        return scan.metaProperties().filter(file -> file.value().isEmpty() && file.oddities().get(0).field().equals("cluster.id"))
+            .map(file -> file.says().get(key));
     }
 
     // ---- the same history or not ----
@@ -293,8 +301,9 @@ final class Clusters {
             String label = copy.directory().label();
             String name = nodeId.isEmpty() ? label
                 : "node" + nodeId.getAsInt() + (claimedTwice ? "@" + tags.getOrDefault(label, label) : "");
-            names.add(new CopyId(name, label, nodeId,
-                copy.metaProperties().flatMap(f -> f.value()).flatMap(MetaProperties::directoryId), clusterId(copy)));
+            Optional<DirectoryId> directory = copy.metaProperties().flatMap(f -> f.value()).flatMap(MetaProperties::directoryId)
+                .or(() -> besideMissingClusterId(copy, "directory.id").flatMap(DirectoryId::parse));
+            names.add(new CopyId(name, label, nodeId, directory, clusterId(copy)));
         }
         return names;
     }

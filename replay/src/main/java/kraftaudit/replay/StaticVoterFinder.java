@@ -2,16 +2,26 @@ package kraftaudit.replay;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.Steps;
 
 /** Finds the voters of a static quorum, which the log does not record. */
 final class StaticVoterFinder {
+    private static final StaticVoters.Claim NOT_SHOWN = new StaticVoters.Claim(List.of(),
+        "no copy holds the election that lists the static voters of that time");
+
     private StaticVoterFinder() {
     }
 
@@ -28,7 +38,8 @@ final class StaticVoterFinder {
         List<String> names = new ArrayList<>();
         TreeSet<List<Integer>> sets = new TreeSet<>(Comparator.comparing(Object::toString));
         for (CopyHistory copy : branch.on()) {
-            copy.scan().quorumState().flatMap(f -> f.value()).map(q -> q.currentVoters()).filter(v -> !v.isEmpty())
+            Quorum.quorumState(copy).filter(state -> !isOutdated(state, last)).map(q -> q.currentVoters())
+                .filter(v -> !v.isEmpty())
                 .ifPresent(voters -> {
                 sets.add(sorted(voters.stream()));
                 names.add(copy.id().name());
@@ -47,6 +58,63 @@ final class StaticVoterFinder {
             "voters listed in the LeaderChange record at " + change.at().offset(), true, Optional.empty()))
             .orElse(new StaticVoters(List.of(), "no quorum-state, no LeaderChange record and no --static-voters names them", true,
             Optional.empty()));
+    }
+
+    /** Whether a node stored its list before other voters held an election, as a controller that was taken out has. */
+    private static boolean isOutdated(QuorumState state, Optional<Event.LeaderChange> last) {
+        return last.filter(change -> state.leaderEpoch() < change.at().epoch()
+            && !listed(change).equals(sorted(state.currentVoters().stream()))).isPresent();
+    }
+
+    /**
+     * The static voters from each offset on at which they change, beginning at -1. A leader keeps its settings throughout its
+     * epoch, but the next one can have others. So the ids are empty wherever nothing shows those of the epoch itself.
+     */
+    static NavigableMap<Long, StaticVoters.Claim> history(CaptureHistory history, Branch branch) {
+        NavigableMap<Long, Integer> epochs = new TreeMap<>();
+        branch.copies().stream().flatMap(name -> history.copy(name).stream()).flatMap(copy -> copy.checkpoints().stream())
+            .map(CheckpointFacts::id).filter(id -> id.endOffset() > 0 && branch.held().epochAt(id.endOffset() - 1).isEmpty())
+            .forEach(id -> epochs.put(id.endOffset() - 1, id.epoch()));
+        for (EpochRange range : branch.held().ranges()) {
+            epochs.put(range.baseOffset(), range.epoch());
+            epochs.put(range.endOffset() - 1, range.epoch());
+        }
+        Map<Integer, StaticVoters.Claim> lists = listsByEpoch(history, branch);
+        boolean given = !history.options().staticVoters().isEmpty() && branch.staticVoters().agree();
+        StaticVoters.Claim otherwise = given ? branch.staticVoters().claim().orElseThrow() : NOT_SHOWN;
+        NavigableMap<Long, StaticVoters.Claim> changes = new TreeMap<>(Map.of(-1L, otherwise));
+        epochs.forEach((offset, epoch) -> {
+            change(changes, offset == 0 ? -1 : offset, lists.getOrDefault(epoch, otherwise));
+            Map.Entry<Long, Integer> next = epochs.higherEntry(offset);
+            if (next != null && next.getKey() > offset + 1 && !next.getValue().equals(epoch)) {
+                change(changes, offset + 1, otherwise);
+            }
+        });
+        StaticVoters today = branch.staticVoters();
+        if (!today.ids().isEmpty() && changes.lastEntry().getValue().ids().equals(today.ids())) {
+            changes.put(changes.lastKey(), new StaticVoters.Claim(today.ids(), today.source()));
+        }
+        return changes;
+    }
+
+    private static void change(NavigableMap<Long, StaticVoters.Claim> changes, long offset, StaticVoters.Claim list) {
+        if (!changes.lastEntry().getValue().ids().equals(list.ids())) {
+            changes.put(offset, list);
+        }
+    }
+
+    /** The voters of each epoch: those of its election, or else those that the nodes which are still in it have stored. */
+    private static Map<Integer, StaticVoters.Claim> listsByEpoch(CaptureHistory history, Branch branch) {
+        Map<Integer, StaticVoters.Claim> lists = new HashMap<>();
+        for (CopyHistory copy : history.copies()) {
+            Quorum.quorumState(copy).filter(state -> !state.currentVoters().isEmpty()).ifPresent(state -> lists.merge(
+                state.leaderEpoch(), new StaticVoters.Claim(sorted(state.currentVoters().stream()),
+                    "currentVoters in quorum-state of " + copy.id().name()),
+                (one, other) -> one.ids().equals(other.ids()) ? one : NOT_SHOWN));
+        }
+        branch.state().events().only(Event.LeaderChange.class).forEach(change -> lists.put(change.at().epoch(),
+            new StaticVoters.Claim(listed(change), "voters listed in the LeaderChange record at " + change.at().offset())));
+        return lists;
     }
 
     private static StaticVoters claimed(StaticVoters.Claim claim, Optional<Event.LeaderChange> last) {

@@ -16,6 +16,12 @@ public record StaticVoters(List<Integer> ids, String source, boolean agree, Opti
         ids = List.copyOf(ids);
     }
 
+    /** Whether a majority of these voters need not have a node in common with one of the others. */
+    boolean mayMiss(StaticVoters other) {
+        return !agree || !other.agree || !ids.isEmpty() && !other.ids.isEmpty()
+            && !VoterSpans.fixedSet(ids).majoritiesOverlap(VoterSpans.fixedSet(other.ids));
+    }
+
     /**
      * A list of static voters from outside the log.
      *

@@ -2,6 +2,7 @@ package kraftaudit.replay;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeSet;
@@ -30,8 +31,7 @@ final class VoterSpans {
      * @param history      provides statuses and the copies that hold the beginning of a span; its branches have no spans yet
      * @param firstOffset  steps below it are skipped; -1 for the main branch
      * @param endOffset    last high watermark, inclusive
-     * @param fromTheFirst whether a span begins at {@code firstOffset} even without a step, because the branch has its own
-     *                     static set
+     * @param fromTheFirst whether a span begins at {@code firstOffset} even without a step
      */
     static List<VoterSpan> of(CaptureHistory history, Branch branch, long firstOffset, long endOffset, boolean fromTheFirst) {
         Steps<VoterSet> voters = branch.state().voters();
@@ -41,7 +41,9 @@ final class VoterSpans {
         // After the first voters record, a change of kraft.version does not change the set.
         levels.steps().stream().filter(step -> voters.at(step.offset()).value().isEmpty())
             .forEach(step -> borders.add(step.offset()));
-        if (fromTheFirst && branch.state().voters().at(firstOffset).value().isEmpty()) {
+        NavigableMap<Long, StaticVoters.Claim> fixed = StaticVoterFinder.history(history, branch);
+        fixed.keySet().stream().filter(offset -> isStatic(branch, offset)).forEach(borders::add);
+        if (fromTheFirst) {
             borders.add(firstOffset);
         }
         List<Long> offsets = borders.stream().filter(o -> o >= firstOffset && o < endOffset || o == -1 && firstOffset == -1)
@@ -49,10 +51,10 @@ final class VoterSpans {
         List<VoterSpan> spans = new ArrayList<>();
         for (int i = 0; i < offsets.size(); i++) {
             long to = i + 1 < offsets.size() ? offsets.get(i + 1) : endOffset;
-            VoterSpan span = span(history, branch, offsets.get(i), to);
+            VoterSpan span = span(history, branch, offsets.get(i), to, fixed.floorEntry(offsets.get(i)).getValue());
             VoterSpan last = spans.isEmpty() ? null : spans.get(spans.size() - 1);
             boolean sameGap = last != null && last.record().equals(span.record()) && last.source() == span.source()
-                && last.why().equals(span.why());
+                && last.why().equals(span.why()) && last.voters().equals(span.voters());
             if (sameGap) {
                 spans.set(spans.size() - 1, new VoterSpan(last.from(), span.to(), last.source(), last.status(), last.proofs(),
                     last.voters(), last.record(), last.kraftVersion(), last.copies(), last.why()));
@@ -63,7 +65,7 @@ final class VoterSpans {
         return spans;
     }
 
-    private static VoterSpan span(CaptureHistory history, Branch branch, long offset, long to) {
+    private static VoterSpan span(CaptureHistory history, Branch branch, long offset, long to, StaticVoters.Claim fixed) {
         Step<VoterSet> step = branch.state().voters().at(offset);
         Step<Integer> level = branch.state().kraftVersion().at(offset);
         OptionalInt kraftVersion = level.known() ? OptionalInt.of(level.value().orElse(0)) : OptionalInt.empty();
@@ -75,10 +77,10 @@ final class VoterSpans {
                 : record ? history.status(cause.offset(), cause.epoch()) : statusOfCheckpoint(branch, cause);
             return new VoterSpan(from, to, record ? VoterSource.VOTERS_RECORD : VoterSource.CHECKPOINT, Optional.of(status),
                 proofKinds(history, branch, cause, status), step.value(), Optional.of(cause), kraftVersion,
-                holders(history, branch, cause), "");
+                cause.offset() < offset && offset == branch.forkOffset().orElse(-1) ? branch.holders()
+                    : holders(history, branch, cause), "");
         }
-        if (step.known() && wasStatic(branch.state().kraftVersion(), offset)) {
-            StaticVoters fixed = branch.staticVoters();
+        if (isStatic(branch, offset)) {
             return new VoterSpan(from, to, VoterSource.STATIC, Optional.empty(), List.of(),
                 fixed.ids().isEmpty() ? Optional.empty() : Optional.of(fixedSet(fixed.ids())), Optional.empty(), kraftVersion,
                 branch.copies(), fixed.source());
@@ -90,8 +92,9 @@ final class VoterSpans {
     }
 
     /** Whether the quorum was static when the value at an offset began. It stays static until the first voters record. */
-    private static boolean wasStatic(Steps<Integer> levels, long offset) {
-        return levels.steps().stream().filter(step -> step.offset() <= offset)
+    private static boolean isStatic(Branch branch, long offset) {
+        Step<VoterSet> voters = branch.state().voters().at(offset);
+        return voters.known() && voters.value().isEmpty() && branch.state().kraftVersion().within(-1, offset + 1).stream()
             .anyMatch(step -> step.known() && step.value().orElse(0) == 0);
     }
 

@@ -19,7 +19,9 @@ final class Cluster {
     final List<Node> nodes = new ArrayList<>();
     final List<Message.InFlight> network = new ArrayList<>();
     /** The static configuration. */
-    final Voters fixed;
+    Voters fixed;
+    /** The static configuration of controllers that have lost contact with all other nodes; empty unless the quorum split. */
+    Voters splitOff = new Voters(List.of(), true);
     /** A description of what happened, if one is wanted. */
     final Optional<List<String>> account;
     /** How often each thing happened. This shows that a campaign covers all of them. */
@@ -30,6 +32,11 @@ final class Cluster {
     long incarnations;
 
     Cluster(long seed, boolean telling) {
+        this(seed, telling, false);
+    }
+
+    /** @param resizing whether a static quorum has spare controllers to grow with */
+    Cluster(long seed, boolean telling, boolean resizing) {
         random = new Random(seed * 0x9E3779B97F4A7C15L + 17);
         world = World.draw(random);
         deletesQuorumState = seed % 10 == 8;
@@ -37,7 +44,8 @@ final class Cluster {
         List<Voters.Member> initial = IntStream.rangeClosed(1, world.controllers())
                 .mapToObj(id -> new Voters.Member(id, world.dynamic() ? 1 : 0, 0)).toList();
         fixed = new Voters(world.dynamic() ? List.of() : initial, true);
-        for (int id = 1; id <= world.controllers() + world.spares(); id++) {
+        int spares = resizing && !world.dynamic() ? 2 : world.spares();
+        for (int id = 1; id <= world.controllers() + spares; id++) {
             Node node = new Node(id, 1, true);
             if (world.dynamic() && id <= world.controllers()) {
                 Voters zero = new Voters(initial, false);
@@ -82,7 +90,25 @@ final class Cluster {
 
     boolean connected(Node a, Node b) {
         boolean brokersReachAll = (world.brokersReachAll() || world.usurping()) && !(a.controller && b.controller);
-        return a.up && b.up && (a.group == b.group || brokersReachAll);
+        return a.up && b.up && (a.group == b.group || brokersReachAll) && splitOff.has(a) == splitOff.has(b);
+    }
+
+    boolean isSplit() {
+        return !splitOff.members().isEmpty();
+    }
+
+    Voters fixedOf(Node node) {
+        return splitOff.has(node) ? splitOff : fixed;
+    }
+
+    /** The sides of a split use different epochs, so that offset and epoch still tell their records apart. */
+    int nextEpoch(Node node) {
+        int next = node.epoch + 1;
+        if (!isSplit()) {
+            return next;
+        }
+        next = Math.max(next, truth.elections().get(truth.elections().size() - 1).epoch() + 1);
+        return next % 2 == 0 == splitOff.has(node) ? next : next + 1;
     }
 
     void send(Node from, Node to, Message message) {

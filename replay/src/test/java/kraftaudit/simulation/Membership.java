@@ -102,7 +102,7 @@ final class Membership {
         boolean queued = office.queue.stream().flatMap(List::stream).anyMatch(e -> e instanceof Entry.KRaftVersion);
         if (leader.log.kraftVersion() == 0 && !queued && office.controller.isPresent()
             && cluster.nodes.stream().allMatch(n -> n.strong)) {
-            Voters set = new Voters(cluster.fixed.members().stream().map(m -> cluster.node(m.id()).orElseThrow())
+            Voters set = new Voters(cluster.fixedOf(leader).members().stream().map(m -> cluster.node(m.id()).orElseThrow())
                     .map(n -> new Voters.Member(n.id, n.generation, n.endpoint)).toList(), false);
             cluster.count("upgrades to kraft.version 1");
             office.queue.add(List.of(new Entry.KRaftVersion(1), new Entry.VoterChange(set, false)));

@@ -81,7 +81,7 @@ final class Node {
 
     /** The voter set that this node uses: that of the latest record, committed or not. */
     Voters voters(Cluster cluster) {
-        return log.latestVoters().map(Map.Entry::getValue).orElse(cluster.fixed);
+        return log.latestVoters().map(Map.Entry::getValue).orElse(cluster.fixedOf(this));
     }
 
     boolean isVoter(Cluster cluster) {

@@ -22,7 +22,7 @@ import kraftaudit.replay.ReplayOptions;
 
 /** Runs the product on a simulated capture: writes its files, then finds, reads and replays them. */
 final class Pipe implements AutoCloseable {
-    private final Path folder;
+    final Path folder;
     private final Schemas schemas;
     private final Profile profile;
 

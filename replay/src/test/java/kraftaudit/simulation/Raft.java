@@ -30,7 +30,7 @@ final class Raft {
         }
         misread(node);
         cluster.truth.votes(node);
-        persist(node, node.epoch + 1, -1, node.id, node.generation);
+        persist(node, cluster.nextEpoch(node), -1, node.id, node.generation);
         node.role = Node.Role.CANDIDATE;
         node.electorate = set;
         node.votes.clear();
@@ -86,6 +86,7 @@ final class Raft {
         node.leadership = new Leadership(node.epoch, node.log.end());
         node.log.registerEpoch(node.epoch);
         cluster.truth.elected(cluster.step, node);
+        cluster.truth.electorates.putIfAbsent(node.epoch, node.electorate);
         cluster.count("elections won");
         node.leadership.queue.add(firstBatch(node));
         cluster.tell(node + " is elected by " + node.votes);
@@ -160,7 +161,7 @@ final class Raft {
         node.voted = voted;
         node.votedGeneration = votedGeneration;
         node.stateVersion = node.log.kraftVersion() >= 1 ? 1 : 0;
-        node.stateVoters = cluster.fixed.ids();
+        node.stateVoters = cluster.fixedOf(node).ids();
     }
 
     // ---- the leader's log and high watermark ----
@@ -187,6 +188,9 @@ final class Raft {
         entries.stream().filter(Entry.VoterChange.class::isInstance).forEach(e -> appendsVoters(leader, (Entry.VoterChange) e));
         boolean couldAdd = couldAdd(leader);
         leader.log.append(batch);
+        for (long offset = batch.base; offset < batch.end(); offset++) {
+            cluster.truth.wrote(offset, leader.epoch, leader.log.votersAt(offset).orElse(cluster.fixedOf(leader)));
+        }
         if (couldAdd && entries.stream().noneMatch(Entry.VoterChange.class::isInstance)) {
             cluster.truth.couldAdd(leader, leader.voters(cluster));
         }

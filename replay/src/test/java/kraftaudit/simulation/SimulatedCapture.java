@@ -1,12 +1,16 @@
 package kraftaudit.simulation;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.replay.CaptureHistory;
 
 /**
@@ -38,6 +42,71 @@ public final class SimulatedCapture {
                 }
             }
         }
+    }
+
+    /**
+     * One capture of each history that has any, with what the product makes of it. Static quorums also grow, shrink and split.
+     * Only a capture of one time has all its files in the {@link #folder}.
+     */
+    public static void eachWithResizing(long firstSeed, long histories, BiConsumer<SimulatedCapture, CaptureHistory> test) {
+        try (Pipe pipe = new Pipe()) {
+            for (long seed = firstSeed; seed < firstSeed + histories; seed++) {
+                Simulation history = new Simulation(seed, false, true);
+                history.run();
+                history.cluster.any(history.captures).ifPresent(capture -> {
+                    List<DirectoryScan> scans = (capture.times.isEmpty() ? List.of(capture) : capture.times).stream()
+                        .flatMap(time -> pipe.read(time).stream()).toList();
+                    pipe.replay(scans, capture.stopped())
+                        .forEach(answer -> test.accept(new SimulatedCapture(history, capture, pipe.folder), answer));
+                });
+            }
+        }
+    }
+
+    /** Whether it has copies of the same nodes from several times. */
+    public boolean isOfSeveralTimes() {
+        return !capture.times.isEmpty();
+    }
+
+    /** How often each thing happened in its history. */
+    public Map<String, Long> happened() {
+        return history.cluster.counts;
+    }
+
+    /** The ids of the voters in the log or the settings of a leader, once it had written a record. */
+    public Optional<List<Integer>> votersOf(long offset, int epoch) {
+        return history.cluster.truth.votersOf(offset, epoch).map(set -> set.ids().stream().sorted().toList());
+    }
+
+    /** The ids of the voters that elected the leader of an epoch. */
+    public List<Integer> electorate(int epoch) {
+        return history.cluster.truth.electorates.get(epoch).ids().stream().sorted().toList();
+    }
+
+    /** Whether the high watermark of any leader passed a record, before or after the capture. */
+    public boolean wasReached(long offset, int epoch) {
+        return history.cluster.truth.wasReached(offset, epoch);
+    }
+
+    /** The epoch of the committed record at an offset; -1 if there is none, or the quorum has several histories. */
+    public int committedEpoch(long offset) {
+        return hasOneHistory() ? history.cluster.truth.committed().epochAt(offset) : -1;
+    }
+
+    /** Whether the quorum never split, and no leader lost what it had committed. */
+    public boolean hasOneHistory() {
+        Truth truth = history.cluster.truth;
+        return !history.cluster.isSplit() && truth.broken().isEmpty() && !truth.isExposedLost();
+    }
+
+    /** Whether a node wrote older voters into a checkpoint than its log held. */
+    public boolean isMiswritten() {
+        return history.cluster.truth.isMiswritten();
+    }
+
+    /** Whether a proof of an answer is false because the history broke an assumption that the proof names. */
+    public boolean breaksAssumption(CaptureHistory answer) {
+        return new Verdict(history, capture, new Figures()).strainedProof(answer);
     }
 
     /** Whether the quorum kept its promises, lost no disk without a trace, and no bug of Kafka had an effect. */

@@ -15,13 +15,20 @@ final class Simulation {
     private final Controllers controllers;
     private final Disks disks;
     private final Usurpation usurpation;
+    private final boolean resizing;
     private Optional<Copies> copying = Optional.empty();
     private int stopping;
     private boolean strained;
 
     Simulation(long seed, boolean telling) {
+        this(seed, telling, false);
+    }
+
+    /** @param resizing whether the settings of a static quorum change, and the history goes on after that has split it */
+    Simulation(long seed, boolean telling, boolean resizing) {
         this.seed = seed;
-        cluster = new Cluster(seed, telling);
+        this.resizing = resizing;
+        cluster = new Cluster(seed, telling, resizing);
         raft = new Raft(cluster);
         membership = new Membership(cluster);
         controllers = new Controllers(cluster);
@@ -40,7 +47,7 @@ final class Simulation {
     }
 
     void run() {
-        while (cluster.step < cluster.world.steps() && cluster.truth.broken().isEmpty()) {
+        while (cluster.step < cluster.world.steps() && (cluster.truth.broken().isEmpty() || cluster.isSplit())) {
             step();
         }
         // Far apart, so that retention can have left a gap between them.
@@ -181,7 +188,9 @@ final class Simulation {
     private void weather() {
         World world = cluster.world;
         int dice = cluster.random.nextInt(150);
-        if (dice < world.crashes() && cluster.chance(50)) {
+        if (resizing && !world.dynamic() && dice >= 130 && cluster.truth.broken().isEmpty()) {
+            cluster.anyNode(n -> n.leads() && n.leadership.begun).ifPresent(new StaticSettings(cluster, disks)::change);
+        } else if (dice < world.crashes() && cluster.chance(50)) {
             cluster.anyNode(n -> n.up).ifPresent(this::crash);
         } else if (dice < 30) {
             cluster.anyNode(n -> !n.up).ifPresent(disks::restart);

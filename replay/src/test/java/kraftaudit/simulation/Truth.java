@@ -16,6 +16,12 @@ import java.util.TreeSet;
 final class Truth {
     /** The committed log: everything that was exposed and then reached the disks of a quorum. */
     private Lineage committed = new Lineage();
+    /** The voters that elected the leader of each epoch. */
+    final Map<Integer, Voters> electorates = new HashMap<>();
+    /** By offset and epoch: the voters in the log or settings of the leader, once it had written that record. */
+    private final Map<List<Long>, Voters> written = new HashMap<>();
+    /** By epoch: the log of its leader, up to its highest high watermark. Unlike the committed log, this survives a split. */
+    private final Map<Integer, Lineage> reached = new HashMap<>();
     private final Map<Long, Map<Integer, Integer>> exposedAt = new HashMap<>();
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final List<Elected> elections = new ArrayList<>();
@@ -88,6 +94,7 @@ final class Truth {
     /** A leader's high watermark reaches {@code highWatermark}. */
     void exposed(int step, Node leader, long highWatermark) {
         Lineage log = leader.log.lineage();
+        reached.put(leader.epoch, log.upTo(highWatermark));
         if (log.commonEnd(committed) < Math.min(committed.end(), highWatermark)) {
             breaks(step + ": leader " + leader.id + " exposes " + highWatermark + " of " + log + " against committed "
                 + committed);
@@ -100,6 +107,19 @@ final class Truth {
             committedEnds.add(new long[] {step, highWatermark});
             committed = log.upTo(highWatermark);
         }
+    }
+
+    void wrote(long offset, int epoch, Voters inForce) {
+        written.putIfAbsent(List.of(offset, (long) epoch), inForce);
+    }
+
+    Optional<Voters> votersOf(long offset, int epoch) {
+        return Optional.ofNullable(written.get(List.of(offset, (long) epoch)));
+    }
+
+    /** Whether the high watermark of any leader ever passed a record. */
+    boolean wasReached(long offset, int epoch) {
+        return reached.values().stream().anyMatch(log -> log.has(offset, epoch));
     }
 
     /** A single voter loses records that it had exposed before they reached its disk. */

@@ -3,6 +3,8 @@ package kraftaudit.audit.answers;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.English;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
@@ -42,28 +44,34 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         Branch main = history.main().get();
         Optional<VoterSpan> last = main.spans().isEmpty() ? Optional.empty()
             : Optional.of(main.spans().get(main.spans().size() - 1));
-        Optional<VoterSpan> span = recovery.lastProven();
+        // A recovery goes by the latest settings of a static quorum, but the log was committed under those of its time.
+        Optional<VoterSpan> span = new Watermarks(history, main).at(recovery.provenEnd()).map(VoterAnswer::span)
+            .filter(then -> then.source() == VoterSource.STATIC && recovery.provenEnd() > 0).or(recovery::lastProven);
+        String settings = main.staticVoters().claim().filter(claim -> span.filter(then -> then.source() == VoterSource.STATIC
+                && !then.voters().map(set -> List.copyOf(set.ids())).equals(Optional.of(claim.ids()))).isPresent())
+            .map(claim -> "; controller.quorum.voters is now " + English.list(claim.ids())).orElse("");
         Optional<VoterSet> voters = span.flatMap(VoterSpan::voters);
         if (voters.isEmpty()) {
             String appended = last.flatMap(VoterSpan::voters)
                 .map(set -> "; the last ones written are " + English.list(List.copyOf(set.ids()))).orElse("");
             String why = recovery.provenEnd() == 0 ? "nothing in these files proves a commit"
-                : last.map(VoterSpan::why).filter(w -> !w.isEmpty()).orElse("these files do not name them");
-            return new CommittedVoters(List.of(), why + appended);
+                : span.or(() -> last).map(VoterSpan::why).filter(w -> !w.isEmpty()).orElse("these files do not name them");
+            return new CommittedVoters(List.of(), why + appended + settings);
         }
         String pending = last.filter(l -> l.status().equals(Optional.of(Status.UNPROVEN)) && !l.voters().equals(voters))
             .flatMap(VoterSpan::voters)
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
-        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, span.get(), brief) + pending
+        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, span.get(), brief) + pending + settings
             + (BeyondCopies.of(history, recovery).isPresent() ? ", but the end of the log is missing and may contain a change"
             : ""));
     }
 
     private static String reason(CaptureHistory history, Branch main, VoterSpan span, boolean brief) {
         if (span.source() == VoterSource.STATIC) {
-            boolean fromFiles = main.staticVoters().claim().isPresent() && history.options().staticVoters().isEmpty();
-            return "a static quorum, " + (fromFiles ? "as listed in quorum-state" : "known from " + main.staticVoters().source());
+            boolean fromFiles = main.staticVoters().claim().filter(claim -> claim.source().equals(span.why())).isPresent()
+                && history.options().staticVoters().isEmpty();
+            return "a static quorum, " + (fromFiles ? "as listed in quorum-state" : "known from " + span.why());
         }
         Optional<Cause> record = span.record().filter(cause -> cause.kind() != Cause.Kind.ZERO_CHECKPOINT);
         if (record.isEmpty()) {

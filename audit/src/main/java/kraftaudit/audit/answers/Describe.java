@@ -1,30 +1,40 @@
 package kraftaudit.audit.answers;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kraftaudit.reader.event.Event;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.EpochRange;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
 /** What DescribeQuorum with committed voters (KIP-1204) would have answered. */
 public final class Describe {
+    /** An idle leader writes twice a second. */
+    private static final long SILENCE_MS = 1000;
+
     private final CaptureHistory history;
     private final Branch branch;
+    private final Watermarks watermarks;
 
     private Describe(CaptureHistory history, Branch branch) {
         this.history = history;
         this.branch = branch;
+        watermarks = new Watermarks(history, branch);
     }
 
     /**
@@ -38,15 +48,31 @@ public final class Describe {
     }
 
     /**
-     * The answers at a high watermark, one for each branch that holds it as its own.
+     * The answers at a high watermark, one for each branch that holds it as its own and is not lost there.
      *
      * @param highWatermark exclusive, at least 0
      * @return empty if no copy goes as far
      */
     public static List<Description> at(CaptureHistory history, long highWatermark) {
-        return history.branches().stream()
-            .filter(branch -> highWatermark <= end(branch) && highWatermark > branch.forkOffset().orElse(-1))
-            .map(branch -> new Describe(history, branch).at(highWatermark)).toList();
+        return Watermarks.at(history, highWatermark).stream().filter(answer -> answer.reached() != Status.LOST)
+            .map(answer -> new Describe(history, answer.branch()).at(highWatermark)).toList();
+    }
+
+    /**
+     * The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then.
+     *
+     * @param highWatermark that of the main branch at that time
+     */
+    static List<Description> atTime(CaptureHistory history, long time, long highWatermark) throws IOException {
+        List<Description> answers = new ArrayList<>();
+        for (Branch branch : history.branches()) {
+            Describe describe = new Describe(history, branch);
+            long own = branch.isMain() ? highWatermark : describe.endAt(branch, time);
+            if (describe.watermarks.at(own).filter(answer -> answer.reached() != Status.LOST).isPresent()) {
+                answers.add(describe.atTime(time, own));
+            }
+        }
+        return answers;
     }
 
     /** The highest high watermark that can be asked for. */
@@ -64,21 +90,54 @@ public final class Describe {
         OptionalInt epoch = latestEpoch();
         Description.Committed committed = emptyUntilExposed(epoch, highWatermark)
             .<Description.Committed>map(Description.Empty::new).orElseGet(() -> committed(highWatermark));
-        return description(OptionalLong.empty(), highWatermark, epoch, committed, end(branch) - 1);
+        return description(OptionalLong.empty(), highWatermark, epoch, committed, current(branch, end(branch) - 1),
+            OptionalLong.of(end(branch)));
     }
 
     private Description at(long highWatermark) {
         OptionalInt epoch = highWatermark > 0 ? branch.held().epochAt(highWatermark - 1) : OptionalInt.empty();
         return description(OptionalLong.of(highWatermark), highWatermark, epoch, committed(highWatermark),
-            lastAppended(highWatermark, epoch));
+            current(branch, watermarks.at(highWatermark).orElseThrow().lastAppended(highWatermark)), OptionalLong.empty());
+    }
+
+    /** Between two epochs, the old leader is only known to be there while it writes, even if its records were lost later. */
+    private Description atTime(long time, long highWatermark) throws IOException {
+        Description plain = at(highWatermark);
+        OptionalInt epoch = plain.leaderEpoch();
+        List<EpochSpan> spans = history.copies().stream().flatMap(copy -> copy.epochs().stream())
+            .filter(span -> epoch.equals(OptionalInt.of(span.epoch()))).toList();
+        boolean goesOn = branch.held().epochAt(highWatermark).equals(epoch);
+        if (!goesOn && !spans.isEmpty() && spans.stream().allMatch(span -> span.lastTimestamp() + SILENCE_MS < time)) {
+            return withoutHighWatermark(plain, OptionalInt.empty(), "the files show no leader at that time");
+        }
+        if (spans.stream().filter(EpochSpan::firstIsControl).anyMatch(span -> highWatermark == span.firstBatchEnd()
+            && span.startIsHere())) {
+            return withoutHighWatermark(plain, epoch, "the leader had just been elected, and nothing shows that it knew its "
+                + "high watermark yet");
+        }
+        for (Branch tail : history.branches()) {
+            if (!goesOn && tail.forkOffset().equals(OptionalLong.of(highWatermark))
+                && tail.held().epochAt(highWatermark).equals(epoch)) {
+                return description(plain.asked(), highWatermark, epoch, plain.committed(), current(tail, endAt(tail, time) - 1),
+                    OptionalLong.empty());
+            }
+        }
+        return plain;
+    }
+
+    private long endAt(Branch log, long time) throws IOException {
+        return new LogClock(history, log).firstAfter(time).orElse(log.held().endOffset());
+    }
+
+    private Description withoutHighWatermark(Description plain, OptionalInt epoch, String why) {
+        return description(OptionalLong.empty(), plain.highWatermark(), epoch, new Description.Empty(why), plain.current(),
+            OptionalLong.empty());
     }
 
     private Description description(OptionalLong asked, long highWatermark, OptionalInt epoch, Description.Committed committed,
-        long appendedTo) {
-        Description.Current current = current(appendedTo);
+        Description.Current current, OptionalLong logEnd) {
         Optional<Leader> leader = epoch.isPresent() ? Leader.of(history, branch, epoch.getAsInt()) : Optional.empty();
         Optional<Status> status = status(highWatermark);
-        OptionalLong logEnd = asked.isPresent() ? OptionalLong.empty() : OptionalLong.of(end(branch));
         Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
             span(branch.provenEnd()), branch.provenEnd() > 0 ? branch.proofsOf(branch.provenEnd() - 1) : List.of());
         return new Description(BranchName.of(branch), asked, highWatermark, status,
@@ -89,14 +148,7 @@ public final class Describe {
     }
 
     private Optional<Status> status(long highWatermark) {
-        if (highWatermark == 0) {
-            return Optional.empty();
-        }
-        OptionalInt epoch = branch.held().epochAt(highWatermark - 1);
-        if (epoch.isPresent() && !branch.isProven(highWatermark - 1)) {
-            return Optional.of(history.status(highWatermark - 1, epoch.getAsInt()));
-        }
-        return Optional.of(highWatermark <= branch.provenEnd() ? Status.PROVEN : Status.UNPROVEN);
+        return highWatermark == 0 ? Optional.empty() : answer(highWatermark).map(VoterAnswer::reached);
     }
 
     // ---- the high watermark of the latest leader ----
@@ -147,15 +199,13 @@ public final class Describe {
         return highWatermark < 1 ? Optional.empty() : spanAt(highWatermark);
     }
 
-    /** The span of a high watermark. Branches other than the main one only have spans above their fork, and share those below. */
     private Optional<VoterSpan> spanAt(long highWatermark) {
-        Stream<VoterSpan> shared = branch.isMain() ? Stream.of() : history.main().stream().flatMap(main -> main.spans().stream());
-        Optional<VoterSpan> own = covering(branch.spans().stream(), highWatermark);
-        return own.isPresent() ? own : covering(shared, Math.min(highWatermark, branch.forkOffset().orElse(Long.MAX_VALUE)));
+        return answer(highWatermark).map(VoterAnswer::span);
     }
 
-    private static Optional<VoterSpan> covering(Stream<VoterSpan> spans, long highWatermark) {
-        return spans.filter(s -> s.from() <= highWatermark && highWatermark <= s.to()).findFirst();
+    /** Up to its fork, a branch has the answers of the main one. */
+    private Optional<VoterAnswer> answer(long highWatermark) {
+        return watermarks.at(highWatermark).or(() -> new Watermarks(history, history.main().orElseThrow()).at(highWatermark));
     }
 
     private Description.Committed committed(long highWatermark) {
@@ -171,28 +221,16 @@ public final class Describe {
             : new Description.Recorded(span.get());
     }
 
-    /**
-     * The last offset that had certainly been appended when the high watermark was last {@code highWatermark}. It moved on
-     * because the record there was replicated, unless a later epoch wrote that record. A batch is appended as a whole.
-     */
-    private long lastAppended(long highWatermark, OptionalInt epoch) {
-        if (epoch.isEmpty() || !branch.held().epochAt(highWatermark).equals(epoch)) {
-            return highWatermark - 1;
-        }
-        return branch.state().events().only(Event.Voters.class)
-            .filter(e -> e.at().baseOffset() <= highWatermark && e.at().offset() > highWatermark)
-            .mapToLong(e -> e.at().offset()).max().orElse(highWatermark);
-    }
-
-    private Description.Current current(long appendedTo) {
-        Step<VoterSet> step = branch.state().voters().at(appendedTo);
+    private Description.Current current(Branch log, long appendedTo) {
+        Step<VoterSet> step = log.state().voters().at(appendedTo);
         if (step.value().isPresent()) {
             return new Description.Current(step.value(), false, named(step.cause()));
         }
-        Step<Integer> level = branch.state().kraftVersion().at(appendedTo);
+        Step<Integer> level = log.state().kraftVersion().at(appendedTo);
         if (step.known() && level.known() && level.value().orElse(0) == 0) {
-            Optional<VoterSpan> fixed = spanAt(appendedTo + 1);
-            return new Description.Current(fixed.flatMap(VoterSpan::voters), true, branch.staticVoters().source());
+            Optional<VoterSpan> fixed = new Watermarks(history, log).at(appendedTo + 1).map(VoterAnswer::span)
+                .or(() -> spanAt(appendedTo + 1));
+            return new Description.Current(fixed.flatMap(VoterSpan::voters), true, fixed.map(VoterSpan::why).orElse(""));
         }
         return new Description.Current(Optional.empty(), false,
             spanAt(appendedTo + 1).map(VoterSpan::why).filter(w -> !w.isEmpty())

@@ -1,5 +1,6 @@
 package kraftaudit.audit.answers;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,5 +30,16 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
             return new Described(cluster, at.isPresent() ? Describe.at(cluster, at.getAsLong()) : Describe.now(cluster),
                 Strain.of(cluster, findings), StoppedAnswer.of(cluster));
         }).toList();
+    }
+
+    /**
+     * These answers for a time, at which there may have been no leader, or one that did not know its high watermark yet.
+     *
+     * @param time          milliseconds since 1970
+     * @param highWatermark that of the main branch at that time
+     * @throws IOException if a file can no longer be read
+     */
+    public Described atTime(long time, long highWatermark) throws IOException {
+        return new Described(cluster, Describe.atTime(cluster, time, highWatermark), strains, stopped);
     }
 }

@@ -13,7 +13,8 @@ import kraftaudit.replay.copy.VoterSet;
  * What DescribeQuorum with committed voters (KIP-1204) would have answered at a high watermark, as far as files can tell.
  *
  * @param branch        the branch
- * @param asked         the high watermark that was asked for; empty for the highest that a leader is proven to have exposed
+ * @param asked         the high watermark that was asked for; empty for the highest that a leader is proven to have exposed,
+ *                      and for a time at which no leader is known to have had one
  * @param highWatermark exclusive; 0 if nothing is proven; {@link #answered} is what a server would have answered
  * @param status        of the record below the high watermark; empty at 0
  * @param proofs        what shows that status, strongest kind first
@@ -24,7 +25,7 @@ import kraftaudit.replay.copy.VoterSet;
  * @param current       the appended voters, which KRaft uses
  * @param nodes         leader and followers, then observers, then committed voters that are neither; none if the current voters
  *                      are unknown
- * @param logEndOffset  exclusive end of this branch; with {@code asked} the log end at that time is unknown, hence empty
+ * @param logEndOffset  exclusive end of this branch; empty for an earlier moment, whose log end is unknown
  * @param pending       changes at or above the high watermark
  */
 public record Description(BranchName branch, OptionalLong asked, long highWatermark, Optional<Status> status, List<Proof> proofs,

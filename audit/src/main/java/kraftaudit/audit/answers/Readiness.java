@@ -87,6 +87,9 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
             return new Readiness(State.UNKNOWN, List.of(), "metadata.version is " + shown + source
                 + ", and the files do not show whether a cluster id is recorded");
         }
+        if (Profiles.isGuess(profile, history)) {
+            return new Readiness(State.UNKNOWN, List.of(), Profiles.whyUndecided(profile, level));
+        }
         return new Readiness(State.BROKEN, List.of(), "metadata.version is " + shown + ", and no cluster id is recorded"
             + (profile.provisional() ? " (provisional)" : ""));
     }
@@ -112,7 +115,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
 
     /** For the first screen: what blocks an upgrade is the same for nearly every cluster. */
     Answer brief(CaptureHistory history) {
-        return new NodeAnswer(CHECK, state == State.UNKNOWN ? "uncertain" : asCheck().answer(), switch (state) {
+        return new NodeAnswer(CHECK, asCheck().answer(), switch (state) {
             case NOT_NEEDED -> "metadata.version " + MetadataVersions.name(level(history).orElseThrow())
                 + " has no cluster id record, see KIP-1262";
             case RECORDED -> history.clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";

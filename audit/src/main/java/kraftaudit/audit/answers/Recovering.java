@@ -44,15 +44,15 @@ public final class Recovering {
             .mapToInt(checkpoint -> checkpoint.id().epoch()).max();
         this.lastProven = votersAt(provenEnd).or(() -> votersAt(main.provenEnd()));
         List<Voter> ever = new ArrayList<>(everAppended(history));
-        main.spans().stream().filter(s -> s.source() == VoterSource.STATIC).flatMap(s -> s.voters().stream())
-            .forEach(set -> ever.addAll(set.voters()));
+        main.spans().stream().filter(s -> s.source() == VoterSource.STATIC).map(main::asConfigured)
+            .flatMap(s -> s.voters().stream()).forEach(set -> ever.addAll(set.voters()));
         this.everAppended = List.copyOf(ever);
         this.rivals = rivals();
     }
 
     private Optional<VoterSpan> votersAt(long end) {
         return end == 0 ? Optional.empty() : main.spans().stream().filter(s -> s.from() <= end && end <= s.to())
-            .filter(s -> s.source() != VoterSource.UNKNOWN && s.voters().isPresent()).findFirst();
+            .map(main::asConfigured).filter(s -> s.source() != VoterSource.UNKNOWN && s.voters().isPresent()).findFirst();
     }
 
     /** Every voter of every voters record in the capture; a static quorum has none. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -33,8 +33,7 @@ public record Reformatted(CaptureHistory old, CaptureHistory anew, List<CopyHist
         if (old == anew || Collections.disjoint(old.clusterIds(), anew.clusterIds())) {
             return Optional.empty();
         }
-        Optional<VoterSet> voters = old.main().flatMap(main -> main.spans().stream().reduce((first, last) -> last))
-            .flatMap(VoterSpan::voters);
+        Optional<VoterSet> voters = old.main().flatMap(Branch::lastVoters);
         if (voters.isEmpty() || !copiesOf(voters.get(), old).isEmpty()) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.ClusterIdCheck;
 import kraftaudit.audit.quorum.ClusterIdWords;
@@ -119,7 +120,7 @@ public final class QuorumSentences {
 
     /** Who the voters were, and whether that is proven. */
     public String voters() {
-        List<QuorumRow> known = where(Facts::votersAreKnown);
+        List<QuorumRow> known = where(facts -> facts.voters().votersAreKnown());
         if (known.isEmpty()) {
             return "The copies do not prove who the voters were.";
         }
@@ -133,14 +134,14 @@ public final class QuorumSentences {
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
             : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
                 + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ", as the table shows.";
-        boolean isStatic = last.facts().orElseThrow().voters().status().isEmpty();
-        text += isStatic ? " They are fixed in the settings of the nodes." : " This is proven.";
+        boolean isStatic = last.facts().orElseThrow().voters().span().status().isEmpty();
+        text += isStatic ? " They come from the settings of the nodes." : " This is proven.";
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
             text += " For the end of the log, the voters are not proven.";
         } else if (!isStatic) {
             text += unprovenTail(known.get(known.size() - 1));
         }
-        if (!where(Facts::disputed).isEmpty()) {
+        if (!where(facts -> facts.voters().disputed()).isEmpty()) {
             text += Split.all(cluster.report().cluster()).stream().map(split -> " " + split.sentence())
                 .collect(Collectors.joining());
         }
@@ -158,15 +159,13 @@ public final class QuorumSentences {
         long records = last.last().orElse(0) - cluster.report().cluster().provenEnd();
         if (records <= 0) {
             return "";
-        } else if (records == 1) {
-            return " Only the last record of the log is not proven final, and it changes no voter.";
         }
-        return " Only the last " + Names.count(records, "record")
-            + " of the log are not proven final, and they change no voter.";
+        return records == 1 ? " Only the last record of the log is not proven final, and it changes no voter."
+            : " Only the last " + Names.count(records, "record") + " of the log are not proven final, and they change no voter.";
     }
 
     private static String set(QuorumRow row) {
-        return QuorumWords.voters(row.facts().orElseThrow().voters());
+        return QuorumWords.voters(row.facts().orElseThrow().voters().span());
     }
 
     private static String nodes(QuorumRow row) {
@@ -190,6 +189,9 @@ public final class QuorumSentences {
         if (recorded && !ClusterIdWords.fails(table)) {
             boolean compared = !where(facts -> facts.check() == ClusterIdCheck.MATCHES).isEmpty();
             return summary + (compared ? " The recorded id matches that of all copied nodes." : "");
+        }
+        if (Profiles.isGuess(profile, cluster.report().cluster())) {
+            return summary + " No released Kafka writes the record yet.";
         }
         return summary + (profile.provisional() ? " No released Kafka writes the record yet; the audit assumes that it is"
             : " The record is") + " required from " + level(profile) + " on.";

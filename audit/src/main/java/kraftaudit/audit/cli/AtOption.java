@@ -60,6 +60,13 @@ final class AtOption {
         return OptionalLong.of(isInGap(logs.get(0)) ? high - 1 : high);
     }
 
+    /** The last millisecond of the time that was asked for, which includes a whole second; empty for an offset. */
+    OptionalLong time(CaptureHistory cluster) throws IOException {
+        OptionalLong time = at.isPresent() ? at.get().time(cluster) : OptionalLong.empty();
+        boolean second = at.filter(moment -> !(moment instanceof Moment.Before) && moment.unit().toMillis() == 1000).isPresent();
+        return time.stream().map(start -> second ? start + 999 : start).findFirst();
+    }
+
     private boolean isInGap(CaptureHistory cluster) throws IOException {
         OptionalLong time = at.orElseThrow().time(cluster);
         long high = at.get().highWatermark(cluster);

@@ -1,12 +1,14 @@
 package kraftaudit.audit.cli;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Described;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.DescribeCsv;
 import kraftaudit.audit.report.DescribeDocuments;
 import kraftaudit.audit.report.DescribeText;
@@ -57,7 +59,11 @@ final class DescribeCommand extends CaptureCommand {
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         OptionalLong high = at.highWatermark(capture.clusters(),
             capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
-        List<Described> described = Described.of(Rules.checkStrains(capture), high);
+        List<Described> described = new ArrayList<>();
+        for (Described cluster : Described.of(Rules.checkStrains(capture), high)) {
+            OptionalLong time = at.time(cluster.cluster());
+            described.add(time.isPresent() ? cluster.atTime(time.getAsLong(), high.orElseThrow()) : cluster);
+        }
         tellOfMissing(at.outside(capture.clusters()));
         print(switch (format.format()) {
             case TEXT -> text(described, high);
@@ -72,6 +78,9 @@ final class DescribeCommand extends CaptureCommand {
         DescribeText.Part part = status == replication ? DescribeText.Part.BOTH : status ? DescribeText.Part.STATUS
             : DescribeText.Part.REPLICATION;
         List<Described> shown = high.isEmpty() ? described : described.stream().filter(d -> !d.answers().isEmpty()).toList();
+        if (shown.isEmpty()) {
+            described.forEach(none -> page.line(0, 2, QuorumWords.noHighWatermark(none.cluster(), high.orElseThrow())));
+        }
         for (int i = 0; i < shown.size(); i++) {
             if (i > 0) {
                 page.blank();

@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import kraftaudit.audit.Audit;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
@@ -38,6 +41,10 @@ final class VotersCommand extends CaptureCommand {
         + "begins a row too")
     private boolean table;
 
+    @Option(names = "--branches", description = "csv with --table: also the rows of other branches, as with --at")
+    private boolean branches;
+    @Mixin
+    private FailOnOption failOn;
     @Option(names = "--details", description = "text: also show each voter's address and each proof, with its file and position")
     private boolean details;
 
@@ -65,28 +72,31 @@ final class VotersCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         OptionalLong high = at.highWatermark(capture.clusters(),
-            capture.clusters().stream().flatMap(c -> c.branches().stream()).flatMap(b -> b.spans().stream())
-            .mapToLong(s -> s.to()).max().orElse(0));
+            capture.clusters().stream().mapToLong(Describe::highest).max().orElse(0));
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
+        List<QuorumTable> tables = tables(capture);
         print(switch (format.format()) {
-            case TEXT -> text(capture, high);
-            case CSV -> table ? document(capture, high).csv(output().csvRaw())
-                : VotersCsv.render(capture, high, output().csvRaw());
-            case JSON -> Json.write(table ? document(capture, high) : Documents.voters(capture, high));
+            case TEXT -> text(capture, tables, high);
+            case CSV -> table ? csv(QuorumDocument.of(tables, high), high) : VotersCsv.render(capture, high, output().csvRaw());
+            case JSON -> Json.write(table ? QuorumDocument.of(tables, high) : Documents.voters(capture, high));
         });
-        return ExitCode.NOTHING;
+        return failOn.exitCode(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(high)),
+            Audit.audit(Rules.find("M16").stream().toList(), capture).findings().stream()));
     }
 
-    private String text(CaptureInput capture, OptionalLong highWatermark) throws IOException {
-        Page page = new QuorumText(output().style(), highWatermark, table).of(tables(capture));
+    private String text(CaptureInput capture, List<QuorumTable> tables, OptionalLong highWatermark) {
+        Page page = new QuorumText(output().style(), highWatermark, table).of(tables);
         return details ? page.blank() + VotersText.render(capture, highWatermark, output().style())
             : page.line(0, 2, "--details shows each proof with its file and position, and what it assumes.").toString();
     }
 
-    private static QuorumDocument document(CaptureInput capture, OptionalLong highWatermark) throws IOException {
-        return QuorumDocument.of(tables(capture).stream()
-            .map(whole -> highWatermark.isPresent() ? whole.at(highWatermark.getAsLong()) : whole).toList());
+    private String csv(QuorumDocument document, OptionalLong highWatermark) {
+        List<QuorumDocument.Row> rows = new ArrayList<>(document.rows());
+        if (branches || highWatermark.isPresent()) {
+            rows.addAll(document.otherBranches());
+        }
+        return QuorumDocument.csv(rows, output().csvRaw());
     }
 
     private static List<QuorumTable> tables(CaptureInput capture) throws IOException {

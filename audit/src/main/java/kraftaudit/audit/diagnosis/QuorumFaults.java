@@ -287,6 +287,15 @@ final class QuorumFaults {
                 "The node was formatted with the wrong id, or its directory is from another cluster.",
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
                     + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
+            case "M15" -> checkFails(scene, scene.nodeName() + " is a voter, but its meta.properties has no cluster.id.",
+                "KIP-1262 lets only brokers and observers learn the id from the log. A controller that can lead does not start "
+                    + "without it.", Action.of(Type.FOLLOW_UP, scene.node(), "Back up meta.properties, and add the line "
+                    + "cluster.id= with the id that the metadata log has recorded. Do not format the directory.")
+                    .tool("state", "--kind cluster"));
+            case "I05" -> scene.cluster().filter(report -> report.cluster().recordsClusterId()).isEmpty() ? null
+                : new Fault("The files of " + scene.nodeName() + " do not include meta.properties.", "KIP-1262 lets a broker or "
+                    + "an observer start without that file. But this may be the log of a voter, which does not start without it.",
+                    Action.of(Type.FOLLOW_UP, "Copy meta.properties too. If the node has lost it, restore it from a backup."));
             case "M16" -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
                 "The id of " + scene.nodeName() + " differs from that of other nodes. Its volume is from another cluster, or "
                     + "`kafka-storage.sh format` got a new random id on each node.",

@@ -170,8 +170,8 @@ public final class Explorer {
     }
 
     /** The row of the case report's central table for a high watermark. */
-    public Optional<QuorumRow> quorumAt(long highWatermark) {
-        return table.stream().flatMap(known -> known.rows().stream()).filter(row -> row.holds(highWatermark)).findFirst();
+    public List<QuorumRow> quorumAt(long highWatermark) {
+        return table.map(known -> known.at(highWatermark)).orElse(List.of());
     }
 
     /** The central table; empty if a file could no longer be read. */

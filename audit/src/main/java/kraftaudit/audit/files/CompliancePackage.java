@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -210,7 +211,11 @@ public final class CompliancePackage {
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
-        outputs.put("quorum.csv", QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(csvRaw));
+        QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), OptionalLong.empty());
+        outputs.put("quorum.csv", QuorumDocument.csv(quorum.rows(), csvRaw));
+        if (!quorum.otherBranches().isEmpty()) {
+            outputs.put("quorum-branches.csv", QuorumDocument.csv(quorum.otherBranches(), csvRaw));
+        }
         outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, csvRaw));
         Triage triage = Answers.of(report).readWith(caseFile.options()).triage();
         outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, csvRaw));

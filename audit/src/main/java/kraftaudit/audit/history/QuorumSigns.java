@@ -9,6 +9,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
@@ -69,9 +70,7 @@ public final class QuorumSigns {
 
     /** From the log, or else from what a node that has no log yet knows. */
     private static List<Integer> voters(Analysis analysis, List<CopyHistory> copies) {
-        Stream<Collection<Integer>> logged = analysis.cluster().main().stream()
-            .flatMap(main -> main.spans().stream().reduce((first, last) -> last).stream())
-            .flatMap(span -> span.voters().stream()).map(VoterSet::ids);
+        Stream<Collection<Integer>> logged = analysis.cluster().main().flatMap(Branch::lastVoters).stream().map(VoterSet::ids);
         Stream<Collection<Integer>> noted = copies.stream().flatMap(copy -> state(copy).stream()).map(QuorumState::currentVoters);
         Stream<Collection<Integer>> formatted = copies.stream().flatMap(copy -> copy.state().voters().at(0).value().stream())
             .map(VoterSet::ids);

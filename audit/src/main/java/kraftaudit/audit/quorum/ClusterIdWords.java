@@ -2,9 +2,11 @@ package kraftaudit.audit.quorum;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
+import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.ClusterIdSpan.Result;
@@ -13,6 +15,7 @@ import kraftaudit.audit.words.Names;
 /** The cluster id check of a whole table in one clause. The terminal, the report and the window all print this one. */
 public final class ClusterIdWords {
     private static final int RANGES_NAMED = 3;
+    private static final String NOT_SHOWN = "the copies do not show the metadata.version or the cluster id record";
 
     private ClusterIdWords() {
     }
@@ -51,6 +54,9 @@ public final class ClusterIdWords {
         if (!spans(table, Result.PASS).isEmpty()) {
             return "passes at " + where(table, Result.PASS) + undecided;
         }
+        if (facts(table).anyMatch(QuorumRow.Facts::mayBeRequired)) {
+            return "undecided at " + where(table, Result.UNDECIDED);
+        }
         QuorumRow.Facts last = decided.get(decided.size() - 1).facts().orElseThrow();
         return "not applicable " + (last.level().isEmpty() ? "before a metadata.version is set"
             : "at metadata.version " + QuorumWords.level(last)) + undecided;
@@ -58,13 +64,30 @@ public final class ClusterIdWords {
 
     private static Optional<String> reason(QuorumTable table) {
         if (!fails(table)) {
-            return decided(table).isEmpty() ? QuorumWords.whyCheckDidNotPass(ClusterIdCheck.UNKNOWN) : Optional.empty();
+            Optional<QuorumRow.Facts> open = facts(table).filter(QuorumRow.Facts::mayBeRequired).findFirst();
+            return open.isPresent() ? why(open.get()) : Optional.of(NOT_SHOWN).filter(why -> decided(table).isEmpty());
         }
         List<String> rules = brokenRules(table);
         String otherwise = rules.isEmpty() ? "the nodes have different cluster ids in meta.properties"
             : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
-        return Optional.of(table.rows().stream().flatMap(row -> row.facts().stream()).map(QuorumRow.Facts::check)
-            .filter(ClusterIdCheck::fails).findFirst().flatMap(QuorumWords::whyCheckDidNotPass).orElse(otherwise));
+        return facts(table).filter(facts -> facts.check().fails()).findFirst().flatMap(ClusterIdWords::why)
+            .or(() -> Optional.of(otherwise));
+    }
+
+    private static Stream<QuorumRow.Facts> facts(QuorumTable table) {
+        return table.rows().stream().flatMap(row -> row.facts().stream());
+    }
+
+    /** Why the check fails or is undecided in a row. */
+    static Optional<String> why(QuorumRow.Facts facts) {
+        return switch (facts.check()) {
+            case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
+            case DIFFERS -> Optional.of("the recorded cluster id differs from that of a node or of an earlier record");
+            case PREMATURE -> Optional.of(whyBroken("M13"));
+            case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? NOT_SHOWN
+                : Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow()));
+            case NOT_REQUIRED, MATCHES, RECORDED -> Optional.empty();
+        };
     }
 
     private static String whyBroken(String rule) {
@@ -74,6 +97,7 @@ public final class ClusterIdWords {
             case "M12" -> "a second, different cluster id is recorded";
             case "M13" -> "the cluster id was recorded before the metadata.version supported it";
             case "M14" -> "a node and the metadata log have different cluster ids";
+            case "M15" -> "a controller that can lead has no cluster.id in its meta.properties";
             case "M17" -> "a checkpoint does not have exactly one cluster id record";
             default -> "the cluster id records are not as KIP-1262 requires";
         };

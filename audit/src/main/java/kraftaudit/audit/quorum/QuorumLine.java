@@ -2,9 +2,10 @@ package kraftaudit.audit.quorum;
 
 import java.util.Optional;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.replay.Status;
 
 /**
- * A line of the central table as people read it: a row, or a change of the voters on another branch. Words that do not apply
+ * A line of the central table as people read it: a row, or a change of the voters that was lost. Words that do not apply
  * are empty.
  *
  * @param from   milliseconds since 1970; -1 if unknown
@@ -13,11 +14,14 @@ import kraftaudit.audit.answers.Transition;
 public record QuorumLine(long from, Optional<QuorumRow> row, Optional<Transition> aside, String voters, String change,
     String proof, String level, String check) {
     public String highWatermarks() {
+        if (row.flatMap(QuorumRow::facts).filter(facts -> facts.voters().reached() == Status.LOST).isPresent()) {
+            return "offsets " + QuorumWords.range(row.get().first().orElseThrow() - 1, row.get().last().orElseThrow() - 1);
+        }
         return row.filter(inLog -> inLog.first().isPresent())
             .map(inLog -> QuorumWords.range(inLog.first().orElseThrow(), inLog.last().orElseThrow())).orElse("");
     }
 
-    /** Whether a check fails in it, or it is a change that the main branch does not have. */
+    /** Whether a check fails in it, or it is a lost change. */
     public boolean isTrouble() {
         return row.map(inLog -> inLog.result() == QuorumRow.Result.FAIL).orElse(true);
     }

@@ -11,39 +11,41 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
 
-/** Turns a table into lines: each row with what changed in it, and the changes of other branches in their place. */
+/** Turns a table into lines: each row with what changed in it, the lost changes in their place, then the other branches. */
 public final class QuorumLines {
     private final QuorumTable table;
     private final CaptureHistory cluster;
-    private final List<Transition> onMain;
+    private final List<Transition> changes;
 
     private QuorumLines(QuorumTable table) {
         this.table = table;
         cluster = table.cluster().cluster();
-        onMain = cluster.main().stream().flatMap(main -> Transitions.of(cluster, main).stream())
+        changes = cluster.branches().stream().flatMap(branch -> Transitions.of(cluster, branch).stream())
             .filter(change -> change.change() instanceof Transition.Voters).toList();
     }
 
     /** A line for every row. */
     public static List<QuorumLine> all(QuorumTable table) {
-        return new QuorumLines(table).lines(table.rows());
+        return new QuorumLines(table).lines(table.allRows());
     }
 
     /** Rows that differ only in their metadata.version are one line, which has no level. */
     public static List<QuorumLine> ofVoters(QuorumTable table) {
         List<QuorumRow> rows = new ArrayList<>();
-        for (QuorumRow row : table.rows()) {
+        for (QuorumRow row : table.allRows()) {
             int end = rows.size() - 1;
             if (end >= 0 && differOnlyInLevel(rows.get(end), row)) {
                 QuorumRow first = rows.remove(end);
                 Facts facts = first.facts().orElseThrow();
                 rows.add(new QuorumRow(first.from(), row.until(), first.first(), row.last(), first.place(), Optional.of(new Facts(
-                    facts.voters(), Optional.empty(), Optional.empty(), facts.clusterId(), facts.check(), facts.disputed())),
+                    facts.voters(), Optional.empty(), Optional.empty(), facts.clusterId(), facts.check(), facts.profile())),
                     first.brokenRules()));
             } else {
                 rows.add(row);
@@ -55,12 +57,11 @@ public final class QuorumLines {
     private static boolean differOnlyInLevel(QuorumRow one, QuorumRow next) {
         return one.facts().isPresent() && next.facts().isPresent() && one.brokenRules().equals(next.brokenRules())
             && one.facts().get().voters().equals(next.facts().get().voters())
-            && one.facts().get().check() == next.facts().get().check()
-            && one.facts().get().disputed() == next.facts().get().disputed();
+            && one.facts().get().check() == next.facts().get().check();
     }
 
     private List<QuorumLine> lines(List<QuorumRow> rows) {
-        List<Transition> aside = new ArrayList<>(table.aside());
+        List<Transition> aside = new ArrayList<>(table.lost());
         aside.sort(Comparator.comparingLong(Transition::offset));
         List<QuorumLine> lines = new ArrayList<>();
         for (QuorumRow row : rows) {
@@ -77,26 +78,38 @@ public final class QuorumLines {
     private QuorumLine line(QuorumRow row) {
         Optional<Facts> facts = row.facts();
         return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
-            facts.map(known -> QuorumWords.voters(known.voters())).orElse(""),
-            facts.isEmpty() ? QuorumWords.missing(row.place()) : String.join("; ", news(row.first().orElseThrow(), row.from())),
+            facts.map(known -> QuorumWords.voters(known.voters().span())).orElse(""),
+            facts.isEmpty() ? QuorumWords.missing(row.place()) : String.join("; ", news(row)),
             QuorumWords.proof(row), facts.map(QuorumWords::level).orElse(""), facts.isEmpty() ? "" : QuorumWords.check(row));
     }
 
-    private Optional<Facts> factsAt(long highWatermark) {
-        return table.rows().stream().filter(row -> row.holds(highWatermark)).findFirst().flatMap(QuorumRow::facts);
-    }
-
-    /** What changes at a high watermark. */
-    private List<String> news(long highWatermark, long time) {
-        Facts now = factsAt(highWatermark).orElseThrow();
-        Optional<Facts> before = factsAt(highWatermark - 1);
+    /** What changes at the first high watermark of a row. */
+    private List<String> news(QuorumRow row) {
+        long highWatermark = row.first().orElseThrow();
+        Facts now = row.facts().orElseThrow();
+        VoterAnswer voters = now.voters();
+        Optional<Facts> before = table.at(highWatermark - 1).stream().flatMap(earlier -> earlier.facts().stream())
+            .filter(earlier -> earlier.voters().branch().isMain() || earlier.voters().branch() == voters.branch())
+            .reduce((main, own) -> own);
         List<String> news = new ArrayList<>();
-        if (now.voters().from() == highWatermark) {
-            onMain.stream().filter(change -> now.voters().record().filter(by -> by.offset() == change.offset()).isPresent())
+        if (voters.disputed() || !voters.branch().isMain()) {
+            boolean named = before.map(Facts::voters).filter(earlier -> earlier.branch() == voters.branch())
+                .filter(earlier -> earlier.disputed() == voters.disputed()).isPresent();
+            news.add(named ? "in the same log" : QuorumWords.whose(cluster, voters.branch()));
+        }
+        if (before.filter(earlier -> earlier.voters().actedOn().equals(voters.actedOn())).isEmpty()) {
+            QuorumWords.actedOn(voters).ifPresent(news::add);
+        }
+        if (voters.span().from() == highWatermark) {
+            changes.stream().filter(change -> voters.span().record().filter(by -> by.offset() == change.offset()
+                    && by.epoch() == change.appended().epoch() && by.offset() + 1 == highWatermark).isPresent())
                 .findFirst().map(QuorumLines::words).filter(words -> !words.isEmpty()).ifPresent(news::add);
         }
-        if (now.voters().voters().isEmpty() && !now.voters().why().isEmpty()) {
-            news.add(now.voters().why());
+        if (voters.ids().isEmpty() && !voters.span().why().isEmpty()) {
+            news.add(voters.span().why());
+        } else if (voters.span().source() == VoterSource.STATIC) {
+            before.flatMap(earlier -> earlier.voters().ids()).filter(ids -> !ids.equals(voters.ids().orElseThrow()))
+                .ifPresent(ids -> news.add("controller.quorum.voters changed from " + English.list(ids)));
         }
         if (now.level().isPresent() && before.filter(earlier -> !earlier.level().equals(now.level())).isPresent()) {
             news.add("metadata.version " + QuorumWords.level(now));
@@ -104,20 +117,14 @@ public final class QuorumLines {
         if (now.clusterId().isPresent() && before.filter(earlier -> !earlier.clusterId().equals(now.clusterId())).isPresent()) {
             news.add("cluster id recorded");
         }
-        if (now.disputed() && before.filter(Facts::disputed).isEmpty()) {
-            Split.all(cluster).forEach(split -> news.add(split.sidesWithTimes(cluster, time)));
-        }
         return news;
     }
 
     private QuorumLine line(Transition change) {
         String what = words(change);
-        String fate = change.status() == Status.LOST ? successor(change) + " without it"
-            : "it is only on " + English.and(change.holders());
-        String proof = change.status() == Status.PROVEN ? "SPLIT" : QuorumWords.status(change.status());
         return new QuorumLine(change.appended().timestamp(), Optional.empty(), Optional.of(change), "",
-            (what.isEmpty() ? "a voters record" : what) + " at offset " + Names.number(change.offset()) + "; " + fate, proof, "",
-            "");
+            (what.isEmpty() ? "a voters record" : what) + " at offset " + Names.number(change.offset()) + "; " + successor(change)
+                + " without it", "LOST", "", "");
     }
 
     private String successor(Transition lost) {

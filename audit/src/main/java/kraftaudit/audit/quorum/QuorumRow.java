@@ -5,12 +5,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.answers.ClusterIdSpan;
-import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.VoterSpan;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.reader.record.Profile;
 
 /**
- * A stretch in which neither the committed voters, nor the metadata.version, nor the cluster id record changed.
+ * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.
  *
  * @param from        milliseconds since 1970; -1 if unknown
  * @param until       the time at which the next row begins; -1 if unknown
@@ -35,16 +34,15 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
      * What was in force.
      *
      * @param level     the metadata.version; empty if it is unknown or none was set yet
-     * @param required  whether that level requires a ClusterIdRecord; empty if unknown
+     * @param required  whether that level requires a ClusterIdRecord; empty if the level is unknown, or only a guess says so
      * @param clusterId the recorded id
-     * @param disputed  whether another quorum committed other records at these offsets
+     * @param profile   the numbers that the check assumes
      */
-    public record Facts(VoterSpan voters, Optional<Integer> level, Optional<Boolean> required, Optional<String> clusterId,
-        ClusterIdCheck check, boolean disputed) {
-        /** Whether the voters are proven, or are the known settings of a static quorum. */
-        public boolean votersAreKnown() {
-            boolean proven = voters.status().equals(Optional.of(Status.PROVEN));
-            return voters.voters().isPresent() && (proven || voters.source() == VoterSource.STATIC);
+    public record Facts(VoterAnswer voters, Optional<Integer> level, Optional<Boolean> required, Optional<String> clusterId,
+        ClusterIdCheck check, Profile profile) {
+        /** Whether the check is undecided because it is not settled which level requires the record. */
+        boolean mayBeRequired() {
+            return level.isPresent() && required.isEmpty();
         }
     }
 
@@ -53,10 +51,11 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
             return Result.NOT_EXAMINED;
         }
         Facts known = facts.get();
-        if (known.check().fails() || known.disputed() || !brokenRules.isEmpty()) {
+        if (known.check().fails() || known.voters().disputed() || !brokenRules.isEmpty()) {
             return Result.FAIL;
         }
-        return known.votersAreKnown() && known.check() != ClusterIdCheck.UNKNOWN ? Result.PASS : Result.UNDECIDED;
+        boolean voters = known.voters().votersAreKnown() || known.voters().bootstrap();
+        return voters && known.check() != ClusterIdCheck.UNKNOWN ? Result.PASS : Result.UNDECIDED;
     }
 
     /** The result of the cluster id check alone. */
@@ -75,6 +74,11 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     /** The broken rules about the voters (V) or about the cluster id (M). */
     List<String> brokenRules(Family family) {
         return brokenRules.stream().filter(id -> id.startsWith(family.name())).toList();
+    }
+
+    /** The appended voters at the last high watermark, if they are other nodes than the committed ones. */
+    public Optional<List<Integer>> appended() {
+        return facts.flatMap(known -> known.voters().appended(last.orElseThrow()));
     }
 
     /** Whether a high watermark is in this row. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,9 +17,12 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
+import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
 import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Branch;
@@ -32,31 +36,30 @@ import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
-/** Cuts the main branch into rows. What is in force at high watermark h was written at an offset below h. */
+/** Cuts a branch into rows. What is in force at high watermark h was written at an offset below h. */
 final class QuorumRows {
     private final ClusterReport report;
     private final CaptureHistory cluster;
-    private final Branch main;
+    private final Branch branch;
     private final LogClock clock;
     private final Optional<Steps<Integer>> levels;
     private final Steps<String> ids;
     private final int firstLevel;
-    /** The first offset at which another quorum committed other records. */
-    private final long disputedFrom;
+    /** Whether only a guess says that a level requires the record. */
+    private final boolean guessed;
     /** A batch is committed as a whole, so a level and an id in one batch take effect together: after the later of the two. */
     private final Map<Long, Long> lastInBatch = new HashMap<>();
 
-    QuorumRows(ClusterReport report) {
+    QuorumRows(ClusterReport report, Branch branch) {
         this.report = report;
         cluster = report.cluster();
-        main = cluster.main().orElseThrow();
-        clock = new LogClock(cluster, main);
-        levels = Optional.ofNullable(main.state().features().get(LogState.METADATA_VERSION));
-        ids = main.state().clusterId();
+        this.branch = branch;
+        clock = new LogClock(cluster, branch);
+        levels = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION));
+        ids = branch.state().clusterId();
         firstLevel = report.analysis().profile().firstLevel();
-        disputedFrom = !cluster.conflict() ? Long.MAX_VALUE
-            : cluster.branches().stream().flatMapToLong(branch -> branch.forkOffset().stream()).min().orElse(Long.MAX_VALUE);
-        main.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
+        guessed = Profiles.isGuess(report.analysis().profile(), cluster);
+        branch.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
             .filter(event -> !(event instanceof Event.FeatureLevel level) || level.name().equals(LogState.METADATA_VERSION))
             .map(Event::at).collect(Collectors.groupingBy(RecordAt::baseOffset)).values()
             .forEach(batch -> batch.forEach(at -> lastInBatch.put(at.offset(), batch.get(batch.size() - 1).offset())));
@@ -64,17 +67,14 @@ final class QuorumRows {
 
     List<QuorumRow> all() throws IOException {
         List<QuorumRow> rows = new ArrayList<>();
+        Watermarks watermarks = new Watermarks(cluster, branch);
+        NavigableMap<Long, VoterAnswer> answers = watermarks.answers();
         NavigableSet<Long> borders = borders();
-        for (VoterSpan span : main.spans()) {
-            if (span.from() > span.to()) {
-                continue;
-            }
-            long first = span.from();
-            for (long border : borders.subSet(span.from(), false, span.to(), true)) {
-                append(rows, span, first, border - 1);
-                first = border;
-            }
-            append(rows, span, first, span.to());
+        borders.addAll(answers.keySet());
+        borders.removeIf(first -> answers.floorKey(first) == null || first > watermarks.last());
+        for (long first : borders) {
+            Long next = borders.higher(first);
+            append(rows, answers.floorEntry(first).getValue(), first, next == null ? watermarks.last() : next - 1);
         }
         List<QuorumRow> dated = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
@@ -90,21 +90,18 @@ final class QuorumRows {
         NavigableSet<Long> borders = new TreeSet<>();
         Stream.concat(levels.stream().flatMap(steps -> steps.steps().stream()), ids.steps().stream())
             .forEach(step -> borders.addAll(List.of(step.offset() + 1, lastInBatch.getOrDefault(step.offset(), -1L) + 1)));
-        for (EpochRange gap : main.held().gaps()) {
+        for (EpochRange gap : branch.held().gaps()) {
             borders.addAll(List.of(gap.baseOffset() + 1, gap.endOffset(), gap.endOffset() + 1));
         }
-        if (!main.held().isEmpty()) {
-            long start = main.held().startOffset();
-            borders.addAll(List.of(start, start + 1, main.held().endOffset() + 1));
-        }
-        if (disputedFrom < Long.MAX_VALUE) {
-            borders.add(disputedFrom + 1);
+        if (!branch.held().isEmpty()) {
+            long start = branch.held().startOffset();
+            borders.addAll(List.of(start, start + 1, branch.held().endOffset() + 1));
         }
         return borders;
     }
 
-    private void append(List<QuorumRow> rows, VoterSpan span, long first, long last) {
-        Optional<Facts> facts = isExamined(span, first) ? Optional.of(facts(span, first)) : Optional.empty();
+    private void append(List<QuorumRow> rows, VoterAnswer answer, long first, long last) {
+        Optional<Facts> facts = isExamined(answer.span(), first) ? Optional.of(facts(answer, first)) : Optional.empty();
         Place place = facts.isPresent() ? Place.IN_LOG : placeOfMissing(first);
         long begin = first;
         if (!rows.isEmpty()) {
@@ -127,14 +124,14 @@ final class QuorumRows {
     }
 
     private Place placeOfMissing(long highWatermark) {
-        return main.held().isEmpty() || highWatermark <= main.held().startOffset() ? Place.BEFORE_LOG : Place.GAP;
+        return branch.held().isEmpty() || highWatermark <= branch.held().startOffset() ? Place.BEFORE_LOG : Place.GAP;
     }
 
     private boolean isHeld(long offset) {
-        return main.held().epochAt(offset).isPresent();
+        return branch.held().epochAt(offset).isPresent();
     }
 
-    private Facts facts(VoterSpan span, long highWatermark) {
+    private Facts facts(VoterAnswer answer, long highWatermark) {
         long offset = highWatermark - 1;
         while (lastInBatch.getOrDefault(stepOffset(offset), -1L) > offset) {
             offset = stepOffset(offset) - 1;
@@ -143,9 +140,10 @@ final class QuorumRows {
         // Without a step, no copy has ever seen a metadata.version. That is only certain if the log begins at 0.
         boolean levelKnown = levels.map(steps -> steps.at(at).known()).orElse(ids.at(at).known());
         Optional<Integer> level = levels.flatMap(steps -> steps.at(at).value());
-        Optional<Boolean> required = levelKnown ? Optional.of(level.orElse(0) >= firstLevel) : Optional.empty();
+        boolean supported = level.orElse(0) >= firstLevel;
+        Optional<Boolean> required = !levelKnown || supported && guessed ? Optional.empty() : Optional.of(supported);
         Step<String> id = ids.at(at);
-        return new Facts(span, level, required, id.value(), check(required, id), highWatermark > disputedFrom);
+        return new Facts(answer, level, required, id.value(), check(required, id), report.analysis().profile());
     }
 
     /** The offset at which the level or the id last changed. */
@@ -194,16 +192,30 @@ final class QuorumRows {
     }
 
     private static long timeOfCheckpoint(QuorumRow row) {
-        return row.facts().flatMap(facts -> facts.voters().record()).map(Cause::timestamp).orElse(-1L);
+        return row.facts().flatMap(facts -> facts.voters().span().record()).map(Cause::timestamp).orElse(-1L);
     }
 
     private List<String> brokenRules(QuorumRow row) {
         if (row.facts().isEmpty()) {
             return List.of();
         }
-        return report.findings().stream().filter(QuorumRows::failsTheTable)
-            .filter(finding -> highWatermark(finding).stream().anyMatch(row::holds)).map(Finding::ruleId).distinct().sorted()
+        return report.findings().stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId).distinct().sorted()
             .toList();
+    }
+
+    /** Some rules point at one record or file, but are broken for as long as its effect lasts. */
+    private boolean isBrokenIn(QuorumRow row, Finding finding) {
+        Facts facts = row.facts().orElseThrow();
+        boolean lasts = switch (finding.ruleId()) {
+            case "M10" -> facts.check() == ClusterIdCheck.MISSING;
+            case "M12", "M14" -> facts.check() == ClusterIdCheck.DIFFERS;
+            case "M13" -> facts.check() == ClusterIdCheck.PREMATURE;
+            case "M15" -> facts.clusterId().isPresent() && finding.severity() != Severity.NOTE;
+            case "R01" -> facts.voters().disputed();
+            case "E12" -> facts.voters().actedOn().isPresent() && facts.voters().disputed();
+            default -> false;
+        };
+        return lasts || failsTheTable(finding) && highWatermark(finding).stream().anyMatch(row::holds);
     }
 
     /** A rule about the cluster id or a safety rule about the voters. M10 points at its level, and the row shows its effect. */
@@ -214,13 +226,13 @@ final class QuorumRows {
         return finding.rule().family() == Family.V && finding.severity() == Severity.VIOLATION;
     }
 
-    /** The first high watermark of the main branch that includes the record or checkpoint of a finding. */
+    /** The first high watermark of this branch that includes the record or checkpoint of a finding. */
     private OptionalLong highWatermark(Finding finding) {
         if (finding.where().offset().isPresent()) {
             long offset = finding.where().offset().getAsLong();
             OptionalInt epoch = finding.where().epoch();
-            boolean onMain = epoch.isEmpty() || !isHeld(offset) || epoch.equals(main.held().epochAt(offset));
-            return onMain ? OptionalLong.of(lastInBatch.getOrDefault(offset, offset) + 1) : OptionalLong.empty();
+            boolean onBranch = epoch.isEmpty() || !isHeld(offset) || epoch.equals(branch.held().epochAt(offset));
+            return onBranch ? OptionalLong.of(lastInBatch.getOrDefault(offset, offset) + 1) : OptionalLong.empty();
         }
         return cluster.copies().stream().flatMap(copy -> copy.checkpoints().stream())
             .filter(checkpoint -> finding.where().place().filter(place -> place.file().equals(checkpoint.file().name()))

@@ -5,31 +5,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.Finding;
+import kraftaudit.audit.Need;
+import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
-import kraftaudit.replay.copy.EpochRange;
 
 /**
  * The central table of one cluster.
  *
- * @param rows  along the main branch, without overlap or hole; at least one
- * @param aside changes of the voters that were lost, or that only another branch has
+ * @param rows   along the main branch, without overlap or hole; at least one
+ * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
+ * @param lost   the changes of the voters that were written and never committed
  */
-public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Transition> aside) {
+public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost) {
     /** People give the ends of the log in whole seconds. */
     private static final long SECOND = 1000;
 
     public QuorumTable {
         rows = List.copyOf(rows);
-        aside = List.copyOf(aside);
+        others = List.copyOf(others);
+        lost = List.copyOf(lost);
     }
 
     /**
@@ -38,21 +48,27 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
      * @throws IOException if a file can no longer be read
      */
     public static QuorumTable of(ClusterReport cluster) throws IOException {
-        List<QuorumRow> rows = cluster.cluster().main().isEmpty() ? List.of() : new QuorumRows(cluster).all();
         CaptureHistory history = cluster.cluster();
-        List<Transition> aside = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream()
-            .filter(change -> change.status() == Status.LOST || !branch.isMain())).toList();
-        return new QuorumTable(cluster, rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : rows, aside);
+        List<QuorumRow> rows = new ArrayList<>();
+        List<QuorumRow> others = new ArrayList<>();
+        for (Branch branch : history.branches()) {
+            (branch.isMain() ? rows : others).addAll(new QuorumRows(cluster, branch).all());
+        }
+        others.removeIf(row -> row.facts().filter(facts -> facts.voters().reached() != Status.LOST).isEmpty());
+        List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
+            .filter(change -> change.status() == Status.LOST).toList();
+        return new QuorumTable(cluster, rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : rows, others,
+            lost);
     }
 
-    /** The changes of the voters that were written and never committed. */
-    public List<Transition> lost() {
-        return aside.stream().filter(change -> change.status() == Status.LOST).toList();
+    /** The rows of all branches, the main branch first. */
+    public List<QuorumRow> allRows() {
+        return Stream.concat(rows.stream(), others.stream()).toList();
     }
 
-    /** With only the row of one high watermark. */
-    public QuorumTable at(long highWatermark) {
-        return new QuorumTable(cluster, rows.stream().filter(row -> row.holds(highWatermark)).toList(), aside);
+    /** The rows of one high watermark: one for each branch that reaches it. */
+    public List<QuorumRow> at(long highWatermark) {
+        return allRows().stream().filter(row -> row.holds(highWatermark)).toList();
     }
 
     /**
@@ -67,7 +83,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
         QuorumRow newest = rows.get(rows.size() - 1);
         if (oldest.place() == Place.NO_LOG) {
             return new QuorumTable(cluster, List.of(QuorumRow.outsideLog(Place.NO_LOG, since > 0 ? since : -1,
-                until < Long.MAX_VALUE ? until : -1)), aside);
+                until < Long.MAX_VALUE ? until : -1)), others, lost);
         }
         List<QuorumRow> chosen = new ArrayList<>();
         if (oldest.place() == Place.IN_LOG && (since > 0 && since + SECOND < oldest.from() || until <= oldest.from())) {
@@ -85,7 +101,8 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
         if (chosen.isEmpty()) {
             chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, -1, -1));
         }
-        return new QuorumTable(cluster, chosen, aside.stream().filter(change -> isIn(change, period)).toList());
+        return new QuorumTable(cluster, chosen, others.stream().filter(row -> isIn(row, period)).toList(),
+            lost.stream().filter(change -> isIn(change, period)).toList());
     }
 
     private static boolean isInTime(QuorumRow row, long since, long until) {
@@ -107,7 +124,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
         }
     }
 
-    /** A lost change is on another branch, which has other offsets at the same time. */
+    /** Another branch has other offsets at the same time, so the time decides if there is one. */
+    private static boolean isIn(QuorumRow row, Period period) {
+        return period.timeFrom().isPresent()
+            ? isInTime(row, period.timeFrom().getAsLong(), period.timeTo().orElse(Long.MAX_VALUE))
+            : row.last().orElseThrow() >= period.from() && row.first().orElseThrow() <= period.to();
+    }
+
     private static boolean isIn(Transition change, Period period) {
         long time = change.appended().timestamp();
         if (period.timeFrom().isPresent() && time >= 0) {
@@ -120,25 +143,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
     public List<CommittedSpan> committed() {
         List<CommittedSpan> spans = new ArrayList<>();
         for (QuorumRow row : rows) {
-            row.facts().filter(facts -> facts.votersAreKnown() && !facts.disputed()).ifPresent(facts -> {
-                Branch main = cluster.cluster().main().orElseThrow();
-                List<Integer> voters = List.copyOf(facts.voters().voters().orElseThrow().ids());
-                long first = row.first().orElseThrow();
-                long last = Math.min(row.last().orElseThrow(), main.provenEnd());
-                for (EpochRange open : main.undecidedBeforeGaps()) {
-                    append(spans, new CommittedSpan(first, Math.min(last, open.baseOffset()), voters));
-                    first = Math.max(first, open.endOffset() + 1);
-                }
-                append(spans, new CommittedSpan(first, last, voters));
-            });
+            row.facts().map(QuorumRow.Facts::voters).filter(VoterAnswer::isProven).ifPresent(voters -> append(spans,
+                new CommittedSpan(row.first().orElseThrow(), row.last().orElseThrow(), voters.ids().orElseThrow())));
         }
         return spans;
     }
 
     private static void append(List<CommittedSpan> spans, CommittedSpan next) {
-        if (next.first() > next.last()) {
-            return;
-        }
         int end = spans.size() - 1;
         boolean goesOn = end >= 0 && spans.get(end).last() + 1 == next.first() && spans.get(end).voters().equals(next.voters());
         spans.add(goesOn ? new CommittedSpan(spans.remove(end).first(), next.last(), next.voters()) : next);
@@ -148,6 +159,16 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
     public Optional<List<Integer>> committedAt(long highWatermark) {
         return committed().stream().filter(span -> span.first() <= highWatermark && highWatermark <= span.last()).findFirst()
             .map(CommittedSpan::voters);
+    }
+
+    /** The examined rows of all branches, for the library. */
+    public List<QuorumSpan> spans() {
+        return allRows().stream().filter(row -> row.facts().isPresent()).map(row -> {
+            VoterAnswer voters = row.facts().orElseThrow().voters();
+            return new QuorumSpan(BranchName.of(voters.branch()), row.first().orElseThrow(), row.last().orElseThrow(),
+                voters.ids(), voters.status(), voters.reached(), voters.disputed(), row.appended(), voters.actedOn(),
+                row.clusterIdResult(), QuorumWords.note(row));
+        }).toList();
     }
 
     /** The cluster id check at every high watermark of the rows. */
@@ -165,5 +186,13 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Tran
     /** The rows with a result. */
     public List<QuorumRow> rows(QuorumRow.Result result) {
         return rows.stream().filter(row -> row.result() == result).toList();
+    }
+
+    /** The findings about the voters and the cluster id; for one high watermark, only of the rules that are broken there. */
+    public Stream<Finding> findings(OptionalLong highWatermark) {
+        Set<String> inRows = allRows().stream().filter(row -> highWatermark.stream().allMatch(row::holds))
+            .flatMap(row -> row.brokenRules().stream()).collect(Collectors.toSet());
+        return cluster.findings().stream().filter(finding -> inRows.contains(finding.ruleId()) || highWatermark.isEmpty()
+            && (finding.rule().family() == Family.V || finding.rule().needs().contains(Need.PROFILE)));
     }
 }

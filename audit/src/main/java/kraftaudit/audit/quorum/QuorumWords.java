@@ -3,13 +3,20 @@ package kraftaudit.audit.quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -20,51 +27,89 @@ public final class QuorumWords {
     private QuorumWords() {
     }
 
-    /** Why a row did not pass; empty if it did. */
+    /** Why a row did not pass, and the conditions under which it holds; empty if there is nothing to say. */
     public static String note(QuorumRow row) {
         if (row.facts().isEmpty()) {
             return missing(row.place());
         }
         Facts facts = row.facts().get();
         List<String> reasons = new ArrayList<>();
-        if (facts.disputed()) {
+        if (facts.voters().disputed()) {
             reasons.add("a second quorum committed different records at the same offsets");
         }
-        if (!facts.votersAreKnown()) {
-            reasons.add(whyVotersAreOpen(facts.voters()));
+        actedOn(facts.voters()).ifPresent(reasons::add);
+        if (facts.voters().assumed()) {
+            reasons.add("no copy holds the election of that time, so this assumes that the settings were not changed since");
         }
-        whyCheckDidNotPass(facts.check()).ifPresent(reasons::add);
+        if (!facts.voters().votersAreKnown()) {
+            reasons.add(whyVotersAreOpen(facts.voters()));
+        } else if (facts.voters().reached() == Status.UNPROVEN) {
+            reasons.add("these were the voters if the high watermark got this far, which the copies do not prove");
+        }
+        ClusterIdWords.why(facts).ifPresent(reasons::add);
         if (!row.brokenRules().isEmpty()) {
             reasons.add(row.brokenRules().size() == 1 ? "rule " + row.brokenRules().get(0) + " is broken"
                 : "rules " + English.and(row.brokenRules()) + " are broken");
         }
+        Profile profile = facts.profile();
+        if (row.clusterIdResult() == ClusterIdSpan.Result.FAIL && profile.tentative()) {
+            reasons.add("KIP-1262 is still a draft, so the check provisionally assumes " + Profiles.numbers(profile));
+        }
         return String.join("; ", reasons);
     }
 
-    static Optional<String> whyCheckDidNotPass(ClusterIdCheck check) {
-        return switch (check) {
-            case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
-            case DIFFERS -> Optional.of("the recorded cluster id differs from that of a node or of an earlier record");
-            case PREMATURE -> Optional.of("the cluster id was recorded before the metadata.version supported it");
-            case UNKNOWN -> Optional.of("the copies do not show the metadata.version or the cluster id record");
-            case NOT_REQUIRED, MATCHES, RECORDED -> Optional.empty();
-        };
-    }
-
-    private static String whyVotersAreOpen(VoterSpan span) {
-        if (isFormatted(span)) {
+    private static String whyVotersAreOpen(VoterAnswer answer) {
+        if (answer.bootstrap() || isFormatted(answer.span())) {
             return "the new cluster had not yet written its voters to the log";
         }
-        if (span.voters().isEmpty()) {
-            return span.source() == VoterSource.STATIC ? "the voters are a setting, which the copies do not show"
-                : "the voters are unknown: " + span.why();
+        if (answer.reached() == Status.LOST) {
+            return "the records at these offsets were lost, so no high watermark reached them";
         }
-        return span.status().equals(Optional.of(Status.LOST)) ? "this change of the voters was lost"
+        return answer.ids().isEmpty() ? "the voters are unknown: " + answer.span().why()
             : "nothing in the copies proves that these voters were committed";
     }
 
-    static boolean isFormatted(VoterSpan span) {
+    static Optional<String> actedOn(VoterAnswer answer) {
+        return answer.actedOn().map(ids -> "the leader acted on voters " + English.and(ids));
+    }
+
+    private static boolean isFormatted(VoterSpan span) {
         return span.record().filter(cause -> cause.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
+    }
+
+    /** The voters and how far they are proven, such as {@code 1, 2, 3 (if it was reached)}. */
+    public static String answer(VoterAnswer answer) {
+        return answer.reached() == Status.LOST ? "none (the record below it was lost)"
+            : voters(answer.span()) + " (" + terms(answer) + ")";
+    }
+
+    /** How far the voters of an answer are proven, or why they are unknown. */
+    public static String terms(VoterAnswer answer) {
+        List<String> terms = new ArrayList<>(answer.disputed() ? List.of("split") : List.of());
+        terms.add(answer.ids().isEmpty() ? answer.span().why() : proof(answer));
+        actedOn(answer).ifPresent(terms::add);
+        return String.join("; ", terms);
+    }
+
+    /** Such as {@code on the side of controllers 1 and 2}, or {@code in the log of node1}. */
+    public static String whose(CaptureHistory cluster, Branch branch) {
+        return Split.all(cluster).stream().flatMap(split -> Stream.of(split.main(), split.other()))
+            .filter(side -> side.branch() == branch).findFirst().map(side -> "on the side of " + side.name())
+            .orElseGet(() -> "in the log of " + English.and(branch.holders()));
+    }
+
+    /** A span has the status of its record, so this clause says if its last high watermarks are not proven. */
+    public static String provenTo(Watermarks watermarks, VoterSpan span) {
+        long proven = watermarks.provenTo(span).orElse(span.from() - 1);
+        boolean known = span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN;
+        return known && proven < span.to() ? ", proven up to " + proven : "";
+    }
+
+    /** A sentence for a number that no branch has as a high watermark. */
+    public static String noHighWatermark(CaptureHistory cluster, long asked) {
+        return "This cluster has no high watermark " + Names.number(asked) + "." + Watermarks.at(cluster, asked).stream()
+            .filter(answer -> answer.reached() == Status.LOST).findFirst().map(lost -> " The record at offset "
+                + Names.number(asked - 1) + " " + whose(cluster, lost.branch()) + " was lost.").orElse("");
     }
 
     /** Such as {@code 47 to 70}. */
@@ -87,23 +132,22 @@ public final class QuorumWords {
         if (row.facts().isEmpty()) {
             return "not examined";
         }
-        VoterSpan span = row.facts().get().voters();
-        if (row.facts().get().disputed()) {
-            return "SPLIT";
-        } else if (!row.brokenRules(Family.V).isEmpty()) {
-            return "FAILS " + English.list(row.brokenRules(Family.V));
-        } else if (span.source() == VoterSource.STATIC) {
-            return "static quorum";
+        VoterAnswer answer = row.facts().get().voters();
+        if (answer.disputed()) {
+            return answer.reached() == Status.PROVEN ? "SPLIT" : "SPLIT, if reached";
         }
-        return isFormatted(span) ? "as formatted" : span.status().map(QuorumWords::status).orElse("none");
+        return row.brokenRules(Family.V).isEmpty() ? proof(answer) : "FAILS " + English.list(row.brokenRules(Family.V));
     }
 
-    static String status(Status status) {
-        return switch (status) {
-            case PROVEN -> "proven";
-            case UNPROVEN -> "not proven";
-            case LOST -> "LOST";
-        };
+    private static String proof(VoterAnswer answer) {
+        if (answer.reached() != Status.PROVEN) {
+            return answer.reached() == Status.LOST ? "LOST" : "if it was reached";
+        } else if (answer.bootstrap() || isFormatted(answer.span())) {
+            return "as formatted";
+        } else if (answer.span().source() == VoterSource.STATIC) {
+            return answer.assumed() ? "by the settings" : "static quorum";
+        }
+        return answer.status().map(status -> status == Status.PROVEN ? "proven" : "not proven").orElse("none");
     }
 
     static String missing(QuorumRow.Place place) {

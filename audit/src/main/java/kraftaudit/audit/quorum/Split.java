@@ -9,12 +9,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
-import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogPieces;
 
 /**
  * Two quorums that committed different records.
@@ -81,24 +79,8 @@ public record Split(long offset, Side main, Side other) {
 
     /** Such as {@code controllers 1 and 2 against 3, 4 and 5}, or else the names of the copies. */
     public String sides() {
-        return sides("", "");
-    }
-
-    /** The {@link #sides}, each with the time of its first own record. These differ if one side elected its leader later. */
-    String sidesWithTimes(CaptureHistory cluster, long rowTime) {
-        return sides(since(cluster, other, rowTime), since(cluster, main, rowTime));
-    }
-
-    private String sides(String afterOther, String afterMain) {
-        String first = isBetweenControllers() ? other.name() : English.and(other.branch().holders());
-        String second = isBetweenControllers() ? English.and(main.controllers()) : English.and(main.branch().holders());
-        return first + afterOther + " against " + second + afterMain;
-    }
-
-    private String since(CaptureHistory cluster, Side side, long rowTime) {
-        return LogPieces.of(cluster, side.branch()).stream().map(LogPieces.Piece::run).filter(run -> run.baseOffset() == offset)
-            .map(run -> run.firstBatch().timestamp()).filter(TimeWords::isTime).findFirst()
-            .map(time -> " (since " + TimeWords.second(time, rowTime) + ")").orElse("");
+        return isBetweenControllers() ? other.name() + " against " + English.and(main.controllers())
+            : English.and(other.branch().holders()) + " against " + English.and(main.branch().holders());
     }
 
     public String sentence() {

@@ -11,6 +11,7 @@ import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Node;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
@@ -37,8 +38,8 @@ record Known(TreeSet<Integer> brokers, SortedMap<Integer, List<Endpoint>> contro
 
     private static List<Voter> voters(CopyHistory copy, long end, CaptureHistory cluster) {
         VoterSet last = copy.state().voters().at(end - 1).value().orElse(new VoterSet(List.of()));
-        return !last.voters().isEmpty() ? last.voters() : cluster.main().stream().flatMap(main -> main.spans().stream())
-            .reduce((one, later) -> later).flatMap(span -> span.voters()).map(VoterSet::voters).orElse(List.of());
+        return !last.voters().isEmpty() ? last.voters() : cluster.main().flatMap(Branch::lastVoters)
+            .map(VoterSet::voters).orElse(List.of());
     }
 
     /**

@@ -13,6 +13,7 @@ import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.Step;
@@ -130,18 +131,26 @@ public final class RepairActions {
                 + "Running brokers will keep serving their partitions in the meantime.");
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has a "
                 + "leader, a replica that lacks messages can be elected.");
-            case NO_MAJORITY -> {
-                keepStopped(hold, UNTIL_SAFE + "The quorum needs a majority of the voters, but the audit found no intact "
-                    + "metadata log of " + who + ".");
-                recover("If a majority of the voters have no intact metadata log, recover the quorum. The recovery also repairs "
-                    + "the partitions.");
-            }
+            case NO_MAJORITY -> noMajority(hold, who);
             case METADATA_BEHIND -> {
                 keepStopped(hold, "the quorum is recovered: " + who + Names.verb(hold.nodes().size(), "has", "have")
                     + " seen changes that the metadata log no longer has.");
                 recover("Recover the quorum. The recovery also repairs the partitions.");
             }
             default -> throw new IllegalArgumentException(hold.obstacle().name());
+        }
+    }
+
+    /** A copy without its identity can be the log that seems to be missing, and then nothing needs a recovery. */
+    private void noMajority(Repair.Hold hold, String who) {
+        boolean unnamed = analysis.cluster().copies().stream().anyMatch(copy -> copy.scan().metaProperties()
+            .flatMap(FileReading::value).isEmpty());
+        keepStopped(hold, UNTIL_SAFE + "The quorum needs a majority of the voters, but " + (unnamed
+            ? "without a readable meta.properties the audit cannot count the metadata log of "
+            : "the audit found no intact metadata log of ") + who + ".");
+        if (!unnamed) {
+            recover("If a majority of the voters have no intact metadata log, recover the quorum. The recovery also repairs "
+                + "the partitions.");
         }
     }
 

@@ -16,8 +16,8 @@ import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.TextLogs;
@@ -57,8 +57,7 @@ final class CopySigns {
             registrations.put(broker.nodeId(), broker);
             phases.put(broker.nodeId(), Broker.of(end, broker).phase());
         }));
-        List<Integer> voters = cluster.main().flatMap(main -> main.spans().stream().reduce((first, last) -> last))
-            .flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of());
+        List<Integer> voters = cluster.main().flatMap(Branch::lastVoters).map(set -> List.copyOf(set.ids())).orElse(List.of());
         List<NodeSigns> signs = nodes.stream()
             .map(node -> of(node, cluster, Optional.ofNullable(registrations.get(node.id())), logs, lostWrites)).toList();
         return new NodeStates(signs, voters, phases, cluster.options().stoppedNodes(), allStopped);

@@ -40,7 +40,7 @@ public final class Cells {
         this.capture = capture;
         this.raw = raw;
         this.columns = header.size();
-        Optional<OldNames.Renamed> renamed = OldNames.column(header);
+        Optional<OldNames.Renamed> renamed = OldNames.column(header).filter(column -> !header.contains(column.old()));
         this.repeated = renamed.map(column -> header.indexOf(column.name()));
         try {
             printer = new CSVPrinter(text, CSVFormat.RFC4180);

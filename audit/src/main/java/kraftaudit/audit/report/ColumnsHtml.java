@@ -22,7 +22,7 @@ final class ColumnsHtml {
             + "formula begins with an added apostrophe.");
         int contents = page.mark();
         for (Columns.Table table : Columns.all()) {
-            if (written.containsAll(table.files())) {
+            if (written.contains(table.files().get(0))) {
                 page.section(table.files().get(0), English.and(table.files()));
                 CaseFiles.ALL.stream().filter(file -> table.files().contains(file.name()))
                     .forEach(file -> page.element("p", (table.files().size() > 1 ? file.name() + ": " : "") + file.holds()));

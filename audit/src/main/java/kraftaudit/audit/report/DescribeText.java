@@ -2,23 +2,30 @@ package kraftaudit.audit.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Described;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.NodeState;
-import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -50,7 +57,7 @@ public final class DescribeText {
             }
             first = false;
             if (several || described.answers().size() > 1) {
-                page.line(0, 2, Words.cluster(cluster) + ", " + VoterChangesText.named(answer.branch()));
+                page.line(0, 2, Words.cluster(cluster) + ", " + QuorumWords.whose(cluster, branch(cluster, answer)));
                 page.blank();
             }
             if (part != Part.REPLICATION) {
@@ -62,37 +69,51 @@ public final class DescribeText {
             if (part != Part.STATUS) {
                 replication(page, answer);
             }
-            basis(page, answer, described.strains(), described.stopped());
+            basis(page, answer, described);
         }
     }
 
     /** What {@code describe --at H} prints for a cluster, including assumptions that its findings weaken. */
     public static String at(ClusterReport report, long highWatermark) {
         CaptureHistory cluster = report.cluster();
+        List<Description> answers = Describe.at(cluster, highWatermark);
+        if (answers.isEmpty()) {
+            return QuorumWords.noHighWatermark(cluster, highWatermark);
+        }
         Page page = new Page(Style.PLAIN);
-        render(page, new Described(cluster, Describe.at(cluster, highWatermark), Strain.of(cluster, report.findings()),
-            Optional.empty()), Part.BOTH, false);
+        render(page, new Described(cluster, answers, Strain.of(cluster, report.findings()), Optional.empty()), Part.BOTH, false);
         return page.toString();
+    }
+
+    private static Branch branch(CaptureHistory cluster, Description answer) {
+        return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(answer.branch())).findFirst()
+            .orElseThrow();
     }
 
     // ---- --status ----
 
     private static void status(Page page, CaptureHistory cluster, Description answer) {
         field(page, "ClusterId", cluster.clusterIds().isEmpty() ? UNKNOWN : String.join(", ", cluster.clusterIds()));
-        field(page, "LeaderId", answer.leader().map(l -> Integer.toString(l.id())).orElse(UNKNOWN));
+        boolean between = answer.asked().isEmpty() && answer.logEndOffset().isEmpty();
+        field(page, "LeaderId", answer.leader().map(l -> Integer.toString(l.id()))
+            .orElse(between && answer.leaderEpoch().isEmpty() ? "none" : UNKNOWN));
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
         boolean inferred = answer.asked().isEmpty() && answer.answered().isPresent();
-        field(page, "HighWatermark", text(answer.answered())
+        boolean open = answer.asked().isPresent() && answer.status().orElse(Status.PROVEN) != Status.PROVEN;
+        field(page, "HighWatermark", text(answer.answered()) + (open ? " (if it was reached)" : "")
             + (inferred ? " (at least; Kafka stores none, so the live one can be higher)" : ""));
         field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
         field(page, "MaxFollowerLagTimeMs", UNKNOWN);
         nodes(page, "CurrentVoters", answer.current().voters().map(DescribeText::voters));
-        nodes(page, "CommittedVoters", answer.committed() instanceof Description.Empty ? Optional.empty()
+        nodes(page, "CommittedVoters", answer.committed() instanceof Description.Empty && !between ? Optional.empty()
             : Optional.of(committed(answer.committed())));
-        if (answer.committed() instanceof Description.Empty) {
+        if (answer.committed() instanceof Description.Empty empty) {
             CommittedVoters proven = CommittedVoters.of(cluster);
-            page.line(NAME, NAME, "(last proven: " + proven.answer() + ", " + proven.reason() + ")");
+            page.line(NAME, NAME, between ? "(" + empty.why() + ")"
+                : "(last proven: " + proven.answer() + ", " + proven.reason() + ")");
+        } else if (answer.committed() instanceof Description.Fixed fixed) {
+            page.line(NAME, NAME, "(static voters: " + QuorumWords.voters(fixed.span()) + ")");
         }
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
             .map(o -> node(o.id(), o.directoryId().map(Object::toString), List.of())).toList()));
@@ -166,49 +187,50 @@ public final class DescribeText {
 
     // ---- what it rests on ----
 
-    private static void basis(Page page, Description answer, List<Strain> strains, Optional<StoppedAnswer> stopped) {
+    private static void basis(Page page, Description answer, Described described) {
         page.heading("What this rests on");
         highWatermark(page, answer);
-        if (answer.committed() instanceof Description.Empty empty) {
-            page.line(2, 6, "CommittedVoters is empty: " + empty.why());
-            answer.bounds().exposedVoters().filter(span -> answer.asked().isEmpty())
-                .ifPresent(span -> page.line(6, 8, "last set that a leader is proven to have exposed: " + set(span)
-                + ", at high watermark " + answer.bounds().exposedEnd()));
-        } else if (answer.committed() instanceof Description.Recorded recorded) {
-            page.line(2, 6, "CommittedVoters is " + set(recorded.span()) + ", "
-                + recorded.span().status().map(Enum::name).orElse(UNKNOWN));
-        } else if (answer.committed() instanceof Description.Fixed fixed) {
-            page.line(2, 6, "CommittedVoters is empty: a static quorum has no voters record; its voters are " + set(fixed.span())
-                + " according to " + fixed.span().why() + ". What a server would answer here is not settled.");
-        }
+        committed(page, answer, described.cluster());
+        page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
+            .orElse(UNKNOWN) + " (" + answer.current().source() + ")" + answer.pendingDifference().filter(d -> !d.isEmpty())
+            .map(d -> ". A change was in progress: " + d.text() + ".").orElse(""));
         durable(page, answer);
-        page.line(2, 6, "CurrentVoters: " + (answer.current().fixed() ? "static, " : "") + answer.current().source()
-            + (answer.asked().isPresent() ? "; the last set that had certainly been appended when the high watermark was "
-            + answer.highWatermark() : "")
-            + answer.pendingDifference().filter(d -> !d.isEmpty()).map(d -> "; compared with the committed voters: " + d.text())
-            .orElse(""));
-        pending(page, answer);
-        ProofText.assumptions(page, 2, shown(answer), strains);
-        stopped.ifPresent(found -> VoterChangesText.stopped(page, 2, found));
+        for (Transition change : answer.pending()) {
+            page.line(2, 6, "Later change at offset " + Names.number(change.offset()) + ": "
+                + VoterChangesText.what(change.change()) + " (" + change.status().name().toLowerCase(Locale.ROOT) + ")");
+        }
+        ProofText.assumptions(page, 2, shown(answer), described.strains());
+        described.stopped().ifPresent(found -> VoterChangesText.stopped(page, 2, found));
         notes(page, answer);
     }
 
     private static void highWatermark(Page page, Description answer) {
-        long h = answer.highWatermark();
-        if (h == 0) {
-            page.line(2, 6, answer.asked().isPresent() ? "HighWatermark 0: nothing is committed below it"
-                : "no high watermark is proven");
+        String h = Names.number(answer.highWatermark());
+        if (answer.highWatermark() == 0) {
+            page.line(2, 6, answer.asked().isPresent() ? "Nothing is committed at high watermark 0."
+                : "The files do not prove any high watermark.");
+        } else if (answer.exposed()) {
+            page.line(2, 6, "The files prove that the high watermark reached " + h + ".");
+        } else if (answer.status().equals(Optional.of(Status.PROVEN))) {
+            page.line(2, 6, "The records below " + h + " can no longer be lost, but no file shows that a leader knew it.");
+        } else {
+            page.line(2, 6, "The files do not prove that the high watermark reached " + h + ". This is the answer if it did.");
+        }
+        shownFor(answer).forEach(p -> page.line(6, 8, p.kind() + ": " + ProofText.shownBy(p)));
+    }
+
+    private static void committed(Page page, Description answer, CaptureHistory cluster) {
+        Optional<String> voters = Stream.of(branch(cluster, answer), cluster.main().orElseThrow())
+            .flatMap(branch -> new Watermarks(cluster, branch).at(answer.highWatermark()).stream()).findFirst()
+            .map(at -> QuorumWords.answer(at) + source(at.span()));
+        if (answer.committed() instanceof Description.Empty empty) {
+            page.line(2, 6, "No committed voters are shown, because " + empty.why() + ".");
+            voters.filter(any -> answer.asked().isEmpty() && answer.highWatermark() > 0).ifPresent(before ->
+                page.line(6, 8, "At high watermark " + Names.number(answer.highWatermark()) + " they were " + before + "."));
             return;
         }
-        String what = answer.asked().isPresent() ? "HighWatermark " + h + ", as asked for"
-            : "highest high watermark that a leader is proven to have exposed: " + h;
-        Status status = answer.status().orElse(Status.UNPROVEN);
-        page.line(2, 6, what + (answer.asked().isEmpty() ? "" : answer.exposed()
-            ? "; a leader is proven to have exposed it or a higher one"
-            : status == Status.PROVEN ? "; no leader is proven to have exposed it, but the records below it can no longer be lost"
-            : "; the records below it are " + status + ": this would have been the answer if a leader had exposed it"));
-        shownFor(answer).forEach(p -> page.line(6, 8,
-            p.kind() + ", " + ProofText.proves(p.kind()) + ": " + ProofText.shownBy(p)));
+        page.line(2, 6, "Committed voters: " + voters.orElse(UNKNOWN) + (answer.committed() instanceof Description.Fixed
+            ? ". A static quorum has no voters record, and KIP-1204 does not say what Kafka would list." : ""));
     }
 
     private static List<Proof> shownFor(Description answer) {
@@ -223,49 +245,32 @@ public final class DescribeText {
     private static void durable(Page page, Description answer) {
         Description.Bounds bounds = answer.bounds();
         if (bounds.durableEnd() > Math.max(bounds.exposedEnd(), answer.highWatermark())) {
-            page.line(2, 6, "records below " + bounds.durableEnd() + " can no longer be lost"
-                + bounds.durableVoters().map(span -> "; committed voters there: " + set(span)).orElse(""));
+            page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
+                + bounds.durableVoters().map(span -> " The voters there are " + QuorumWords.voters(span) + ".").orElse(""));
             bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
                 .forEach(p -> page.line(6, 8, p.kind() + ": " + ProofText.shownBy(p)));
         }
     }
 
-    /** Ids, and where the set is from. */
-    private static String set(VoterSpan span) {
-        String ids = span.voters().map(Words::ids).orElse(UNKNOWN);
-        return switch (span.source()) {
-            case VOTERS_RECORD -> ids + " of the voters record at "
-                + span.record().map(r -> Long.toString(r.offset())).orElse("?");
-            case CHECKPOINT -> ids + " of a checkpoint"
-                + span.record().filter(r -> r.offset() >= 0).map(r -> " that ends at " + (r.offset() + 1))
-                .orElse(", the one that a node was formatted with");
-            case STATIC -> ids + " (static)";
-            case UNKNOWN -> UNKNOWN;
-        };
-    }
-
-    private static void pending(Page page, Description answer) {
-        for (Transition change : answer.pending()) {
-            page.line(2, 6, "above this high watermark: " + VoterChangesText.appended(change) + ": "
-                + VoterChangesText.what(change.change()) + "; " + change.status());
-        }
+    private static String source(VoterSpan span) {
+        return span.record().filter(record -> record.offset() >= 0).map(record -> span.source() == VoterSource.CHECKPOINT
+            ? ", from the checkpoint that ends at " + Names.number(record.offset() + 1)
+            : ", set at offset " + Names.number(record.offset())).orElse("");
     }
 
     private static void notes(Page page, Description answer) {
         for (NodeState node : answer.nodes()) {
             if (!node.note().isEmpty()) {
-                page.line(2, 6, "node " + node.id() + ": " + node.note());
+                page.line(2, 6, "Node " + node.id() + ": " + node.note() + ".");
             }
         }
         if (answer.nodes().stream().anyMatch(NodeState::sentinel)) {
-            page.line(2, 6, "Committed: a committed voter that is neither a current voter nor an observer; -1 stands for values "
-                + "that no leader knows (KIP-1204)");
+            page.line(2, 6, "The status Committed marks a committed voter that is neither a current voter nor an observer. "
+                + "KIP-1204 shows -1 for it.");
         }
-        page.line(2, 6, "observers are copies whose node is not a current voter, and brokers that are registered and not fenced; "
-            + "no file says which nodes a leader had seen within five minutes");
-        page.line(2, 6, answer.asked().isPresent()
-            ? "unknown: no file has the log ends, fetch times and acknowledgements of that moment"
-            : "LogEndOffset and Lag are those of the copies, compared with the longest one here; no file has fetch times and "
-            + "acknowledgements");
+        page.line(2, 6, "The observers are the other copied nodes and the unfenced brokers. Kafka does not store which of them "
+            + "were fetching.");
+        page.line(2, 6, answer.logEndOffset().isEmpty() ? "Kafka does not store the log ends and fetch times of earlier moments."
+            : "LogEndOffset and Lag compare each copy with the longest one. Kafka does not store fetch times.");
     }
 }

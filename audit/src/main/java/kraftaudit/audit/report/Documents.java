@@ -287,7 +287,7 @@ public final class Documents {
         return new BranchDocument(branch.isMain(), branch.apart() ? OptionalLong.empty() : branch.forkOffset(),
             branch.held().startOffset(), branch.held().endOffset(), branch.provenEnd(), branch.exposedEnd(),
             Words.copiesOn(branch, cluster), branch.proofs().stream().map(Documents::proof).toList(),
-            Words.spans(branch, at).stream().map(span -> span(span, Words.inOrder(span.copies(), cluster))).toList());
+            Words.spans(cluster, branch, at).stream().map(span -> span(span, Words.inOrder(span.copies(), cluster))).toList());
     }
 
     static ProofDocument proof(Proof proof) {

@@ -38,7 +38,7 @@ public final class OldNames {
         return Optional.ofNullable(TABLE.get(document.getName().substring(document.getName().lastIndexOf('.') + 1)));
     }
 
-    /** The renamed column of a table. Its old name comes last, so that no other column moves. */
+    /** The renamed column of a table. Its old name comes last, unless the header has it before newer columns. */
     public static Optional<Renamed> column(List<String> header) {
         return Optional.ofNullable(header.size() < 2 ? null : TABLE.get(header.get(0) + "," + header.get(1)))
             .filter(renamed -> header.contains(renamed.name()));

@@ -28,17 +28,6 @@ public final class ProofText {
             : kind.exposed() ? "a leader had exposed it" : "it can no longer be lost";
     }
 
-    /** Explains each kind of proof once. */
-    static void meaning(Page page, int indent, List<Proof> proofs) {
-        Map<String, Set<String>> kinds = new LinkedHashMap<>();
-        proofs.stream().map(Proof::kind).distinct().sorted()
-            .forEach(kind -> kinds.computeIfAbsent(proves(kind), k -> new LinkedHashSet<>()).add(kind.name()));
-        if (!kinds.isEmpty()) {
-            page.line(indent, indent + 4, kinds.entrySet().stream().map(e -> String.join(", ", e.getValue())
-                + (e.getValue().size() == 1 ? " proves that " : " prove that ") + e.getKey()).collect(Collectors.joining("; ")));
-        }
-    }
-
     /** What a proof shows, with its copies and places. */
     public static String sentence(Proof proof) {
         return proof.kind() + " proves that " + proves(proof.kind()) + ": " + shownBy(proof);

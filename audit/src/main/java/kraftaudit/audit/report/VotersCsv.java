@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -16,7 +17,7 @@ import kraftaudit.replay.copy.Cause;
 public final class VotersCsv {
     public static final List<String> HEADER = List.of("cluster_id", "high_watermark_from", "high_watermark_to", "status", "proof",
         "source", "voters_offset", "voters_epoch", "voters_timestamp", "kraft_version", "voter_id", "directory_id", "endpoints",
-        "copies");
+        "copies", "replicas", "proven_to");
 
     private VotersCsv() {
     }
@@ -26,7 +27,7 @@ public final class VotersCsv {
         Cells cells = new Cells(raw, HEADER);
         for (CaptureHistory cluster : input.clusters()) {
             for (Branch branch : cluster.branches()) {
-                Words.spans(branch, at).forEach(span -> rows(cells, cluster, span));
+                rows(cells, cluster, branch, Words.spans(cluster, branch, at));
             }
         }
         return cells.toString();
@@ -38,24 +39,30 @@ public final class VotersCsv {
         for (int i = 0; i < clusters.size(); i++) {
             CaptureHistory cluster = clusters.get(i);
             Period period = periods.get(i);
-            cluster.branches().stream().flatMap(branch -> Words.spans(branch, OptionalLong.empty()).stream())
-                .filter(span -> span.to() >= period.from() && span.from() <= period.to())
-                .forEach(span -> rows(cells, cluster, span));
+            for (Branch branch : cluster.branches()) {
+                rows(cells, cluster, branch, Words.spans(cluster, branch, OptionalLong.empty()).stream()
+                    .filter(span -> span.to() >= period.from() && span.from() <= period.to()).toList());
+            }
         }
         return cells.toString();
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span) {
+    private static void rows(Cells cells, CaptureHistory cluster, Branch branch, List<VoterSpan> spans) {
+        Watermarks watermarks = new Watermarks(cluster, branch);
+        spans.forEach(span -> rows(cells, cluster, span, watermarks.provenTo(span)));
+    }
+
+    private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span, OptionalLong provenTo) {
         String copies = String.join(";", Words.inOrder(span.copies(), cluster));
         List<Voter> voters = span.voters().map(set -> set.voters()).orElse(List.of());
         if (voters.isEmpty()) {
-            head(cells, Words.clusterId(cluster), span).empty(3).text(copies).end();
+            head(cells, Words.clusterId(cluster), span).empty(3).text(copies).text(copies).number(provenTo).end();
         }
         for (Voter voter : voters) {
             head(cells, Words.clusterId(cluster), span).number(voter.id())
                 .text(voter.directoryId().isZero() ? "" : voter.directoryId().toString())
                 .text(String.join(";", voter.endpoints().stream().map(Object::toString).toList()))
-                .text(copies).end();
+                .text(copies).text(copies).number(provenTo).end();
         }
     }
 

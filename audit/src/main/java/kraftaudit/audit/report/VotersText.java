@@ -5,25 +5,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.answers.BeyondCopies;
 import kraftaudit.audit.answers.BranchName;
-import kraftaudit.audit.answers.CommittedVoters;
-import kraftaudit.audit.answers.Recovering;
-import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Undecided;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Evidence;
 import kraftaudit.replay.Proof;
-import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -43,14 +38,9 @@ public final class VotersText {
             page.line(0, 2, Words.cluster(cluster) + ": "
                 + String.join(", ", cluster.series().current().stream().map(r -> r.id().name() + " (" + r.id().label() + ")")
                     .toList()) + Words.earlierCopies(cluster).map(earlier -> ", and " + earlier).orElse(""));
-            // A set that was only written must not be read as the answer, nor the end of the copies as that of the log.
-            if (at.isEmpty() || cluster.main().filter(main -> at.getAsLong() > main.provenEnd()).isPresent()
-                || BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent()) {
-                AnswersText.answer(page, CommittedVoters.of(cluster));
-            }
-            render(page, cluster, at, true, Strain.of(cluster, report.findings()));
-            StoppedAnswer.of(cluster).filter(stopped -> at.isEmpty() || at.getAsLong() > stopped.provenEnd())
-                .ifPresent(stopped -> page.line(2, 6, VoterChangesText.stopped(stopped).get(0)));
+            List<Strain> strains = Strain.of(cluster, report.findings());
+            render(page, cluster, at, strains);
+            VoterChangesText.render(page, cluster, strains);
             if (report != reports.get(reports.size() - 1)) {
                 page.blank();
             }
@@ -58,27 +48,22 @@ public final class VotersText {
         return page.toString();
     }
 
-    /**
-     * The committed voters of one cluster, and what proves the bound below which everything is committed.
-     *
-     * @param detailed whether to list the proofs of each set; the audit lists them with the changes instead
-     */
-    static void render(Page page, CaptureHistory cluster, OptionalLong at, boolean detailed, List<Strain> strains) {
+    /** The committed voters of one cluster, and what proves the bound below which everything is committed. */
+    static void render(Page page, CaptureHistory cluster, OptionalLong at, List<Strain> strains) {
         if (cluster.branches().isEmpty()) {
             page.heading("Committed voters");
             page.line(2, 2, "no copy holds a log or a checkpoint, so the voters are unknown");
             return;
         }
         for (Branch branch : cluster.branches()) {
-            List<VoterSpan> spans = Words.spans(branch, at);
+            List<VoterSpan> spans = Words.spans(cluster, branch, at);
             if (branch.isMain()) {
                 page.heading(heading(branch, at));
             } else if (!spans.isEmpty()) {
                 page.heading("On the branch of " + String.join(", ", Words.copiesOn(branch, cluster)) + ", "
                     + BranchName.of(branch).parting());
             }
-            List<Proof> shown = spans(page, cluster, branch, spans, at, detailed);
-            ProofText.meaning(page, 2, detailed ? shown : List.of());
+            List<Proof> shown = spans(page, cluster, branch, spans, at);
             ProofText.assumptions(shown, spans, strains).forEach(line -> page.line(2, 6, line));
         }
     }
@@ -93,33 +78,24 @@ public final class VotersText {
     }
 
     /** Prints the spans, and returns the proofs that it named. */
-    private static List<Proof> spans(Page page, CaptureHistory cluster, Branch branch, List<VoterSpan> spans, OptionalLong at,
-        boolean detailed) {
+    private static List<Proof> spans(Page page, CaptureHistory cluster, Branch branch, List<VoterSpan> spans, OptionalLong at) {
         if (spans.isEmpty()) {
             if (branch.isMain()) {
-                page.line(2, 2, at.isPresent() ? "this cluster has no high watermark " + at.getAsLong() + "; its highest is "
-                    + branch.held().endOffset() : "none");
+                page.line(2, 2, "none");
             }
             return List.of();
         }
-        page.table(2, rows(spans));
+        page.table(2, rows(new Watermarks(cluster, branch), spans));
         List<List<String>> voters = voters(spans);
         if (voters.size() > 1) {
             page.blank();
             page.table(2, voters);
         }
-        List<Proof> shown = new ArrayList<>(detailed ? proofs(page, cluster, branch, spans) : List.of());
+        List<Proof> shown = List.of();
         if (branch.isMain() && branch.provenEnd() > 0) {
-            if (shown.isEmpty()) {
-                page.blank();
-            }
-            page.line(2, 6, bound(branch));
-            for (Proof proof : boundProofs(branch)) {
-                page.line(6, 8, bound(proof));
-                if (!shown.contains(proof)) {
-                    shown.add(proof);
-                }
-            }
+            shown = boundProofs(branch);
+            page.blank().line(2, 6, bound(branch));
+            shown.forEach(proof -> page.line(6, 8, bound(proof)));
         }
         if (branch.isMain() && cluster.provenEnd() > branch.provenEnd()) {
             page.line(2, 6, "a checkpoint ahead of its log proves that the cluster committed up to offset " + cluster.provenEnd()
@@ -153,13 +129,18 @@ public final class VotersText {
     }
 
     /** A header, then a row for each span. */
-    static List<List<String>> rows(List<VoterSpan> spans) {
+    private static List<List<String>> rows(Watermarks watermarks, List<VoterSpan> spans) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("high watermark", "voters", "status", "recorded at", "proof"));
-        spans.forEach(span -> rows.add(List.of(span.from() == span.to() ? Long.toString(span.from())
+        spans.forEach(span -> rows.add(List.of(isLost(span) ? "never" : span.from() == span.to() ? Long.toString(span.from())
             : span.from() + " to " + span.to(),
-            span.voters().map(Words::ids).orElse("unknown"), status(span), recorded(span), proof(span))));
+            span.voters().map(Words::ids).orElse("unknown"), status(span) + QuorumWords.provenTo(watermarks, span),
+            recorded(span), proof(span))));
         return rows;
+    }
+
+    private static boolean isLost(VoterSpan span) {
+        return span.status().equals(Optional.of(Status.LOST));
     }
 
     /** The last voters of the main branch, with their status. */
@@ -207,86 +188,16 @@ public final class VotersText {
         // Only the node ids of static voters are known, and the spans already list them.
         ranges.keySet().removeIf(v -> v.endpoints().isEmpty() && v.directoryId().isZero());
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("voter", "directory id", "high watermarks", "endpoints"));
+        boolean lost = !spans.isEmpty() && isLost(spans.get(0));
+        int shift = lost ? 1 : 0;
+        rows.add(List.of("voter", "directory id", lost ? "offsets" : "high watermarks", "endpoints"));
         ranges.entrySet().stream().sorted(java.util.Comparator.comparingInt(e -> e.getKey().id()))
             .forEach(entry -> rows.add(List.of(
             Integer.toString(entry.getKey().id()), entry.getKey().directoryId().isZero() ? "none"
             : entry.getKey().directoryId().toString(),
-            entry.getValue().stream().map(r -> r[0] == r[1] ? Long.toString(r[0]) : r[0] + " to " + r[1])
+            entry.getValue().stream().map(r -> r[0] - shift + (r[0] == r[1] ? "" : " to " + (r[1] - shift)))
             .collect(Collectors.joining(", ")),
             entry.getKey().endpoints().stream().map(Object::toString).collect(Collectors.joining(", ")))));
         return rows;
-    }
-
-    /** Prints what proves the status of each record, and returns these proofs. */
-    private static List<Proof> proofs(Page page, CaptureHistory cluster, Branch branch, List<VoterSpan> spans) {
-        List<VoterSpan> recorded = spans.stream()
-            .filter(s -> s.status().isPresent() && s.record().filter(r -> !isZero(r)).isPresent()).toList();
-        List<Proof> shown = new ArrayList<>();
-        if (!recorded.isEmpty()) {
-            page.blank();
-        }
-        for (VoterSpan span : recorded) {
-            Cause record = span.record().get();
-            String what = (span.source() == VoterSource.CHECKPOINT ? "checkpoint " + (record.offset() + 1)
-                : "record " + record.offset())
-                + " of epoch " + record.epoch();
-            if (span.status().get() == Status.PROVEN) {
-                branch.proofsOf(record.offset()).forEach(proof -> {
-                    page.line(2, 6, what + " PROVEN by " + proof.kind() + open(record, proof) + ": " + shownBy(proof));
-                    shown.add(proof);
-                });
-            } else if (span.status().get() == Status.LOST) {
-                page.line(2, 6, what + " LOST: " + excluded(cluster, branch, record));
-            } else {
-                page.line(2, 6, what + " UNPROVEN: appended, and nothing in these copies shows that it was committed");
-            }
-        }
-        return shown;
-    }
-
-    /** The proof on another branch that excludes a record, and what shows it. */
-    private static String excluded(CaptureHistory cluster, Branch branch, Cause record) {
-        for (Branch other : cluster.branches()) {
-            if (other != branch && other.excludes(record.offset(), record.epoch())) {
-                OptionalInt epoch = other.held().epochAt(record.offset());
-                Optional<Proof> proof = other.proofsOf(Math.min(record.offset(), other.provenEnd() - 1)).stream().findFirst();
-                return "records that exclude it are proven on " + String.join(", ", Words.copiesOn(other, cluster))
-                    + (epoch.isPresent() ? ", where offset " + record.offset() + " is of epoch " + epoch.getAsInt() : "")
-                    + proof.map(p -> ", by " + p.kind() + ": " + shownBy(p)).orElse("");
-            }
-        }
-        return "another copy holds proven records that exclude it";
-    }
-
-    /**
-     * How long it took until a record was proven, in offsets and time. Proofs that compare whole copies have no place in the log,
-     * so they say nothing here.
-     */
-    private static String open(Cause record, Proof proof) {
-        if (proof.shownAt() <= record.offset() || proof.kind() == ProofKind.MAJORITY || proof.kind() == ProofKind.WHOLE_QUORUM) {
-            return "";
-        }
-        boolean timed = proof.timestamp() >= 0 && record.timestamp() >= 0 && proof.timestamp() >= record.timestamp();
-        return ", open until offset " + proof.shownAt() + " was written"
-            + (timed ? ", " + Times.lasted(proof.timestamp() - record.timestamp()) + " later" : "");
-    }
-
-    /** Only all copies of a majority together are a proof; for every other kind one copy is enough. */
-    private static String shownBy(Proof proof) {
-        if (proof.evidence().isEmpty()) {
-            return "as stated by the person who runs the audit";
-        }
-        if (!proof.kind().exposed()) {
-            return proof.evidence().stream().map(VotersText::shown).collect(Collectors.joining("; "));
-        }
-        List<String> also = proof.evidence().stream().skip(1).map(Evidence::copy).distinct().toList();
-        return shown(proof.evidence().get(0)) + (also.isEmpty() ? "" : " (and " + String.join(", ", also) + ")");
-    }
-
-    private static String shown(Evidence evidence) {
-        String offset = evidence.offset().isPresent() ? " offset " + evidence.offset().getAsLong() : "";
-        String place = evidence.place().file().isEmpty() ? "" : ", " + Words.place(evidence.place());
-        return (evidence.copy() + offset + place).strip();
     }
 }

@@ -20,6 +20,7 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -154,9 +155,9 @@ public final class Words {
     }
 
     /** All spans of a branch, or only the one that covers a high watermark. */
-    static List<VoterSpan> spans(Branch branch, OptionalLong at) {
-        return branch.spans().stream().filter(s -> at.isEmpty() || s.from() <= at.getAsLong() && at.getAsLong() <= s.to())
-            .toList();
+    static List<VoterSpan> spans(CaptureHistory cluster, Branch branch, OptionalLong at) {
+        Watermarks watermarks = new Watermarks(cluster, branch);
+        return at.isEmpty() ? watermarks.spans() : watermarks.spanAt(at.getAsLong()).stream().toList();
     }
 
     /** Every file that was seen and not used, by name. */

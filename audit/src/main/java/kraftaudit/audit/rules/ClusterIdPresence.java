@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
@@ -24,7 +25,8 @@ final class ClusterIdPresence {
             for (ClusterIdRecords.Support support : records.supports(firstLevel, own.branch().held().endOffset())) {
                 if (own.has(support.from().offset()) && !isLost(input, support.from())) {
                     verdict.examined();
-                    absent(records, own.branch().state().clusterId(), support).ifPresent(span -> report(verdict, support, span));
+                    absent(records, own.branch().state().clusterId(), support)
+                        .ifPresent(span -> report(input, verdict, support, span));
                     support(own.branch().state().clusterId(), support, verdict);
                 }
             }
@@ -59,7 +61,11 @@ final class ClusterIdPresence {
         return Optional.of(new Absence(begin + 1, support.end(), Optional.empty()));
     }
 
-    private static void report(Verdict verdict, ClusterIdRecords.Support support, Absence span) {
+    private static void report(ClusterInput input, Verdict verdict, ClusterIdRecords.Support support, Absence span) {
+        if (Profiles.isGuess(input.profile(), input.cluster())) {
+            verdict.undecided(Profiles.whyUndecided(input.profile(), support.level()));
+            return;
+        }
         boolean open = support.open() && span.recordedAt().isEmpty();
         String at = "high watermark" + (span.from() == span.to() ? " " + span.from() : "s " + span.from() + " to " + span.to());
         String found = "has no cluster id at " + at + (open ? ", the end of the log" : "")

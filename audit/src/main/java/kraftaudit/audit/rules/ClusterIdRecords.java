@@ -10,7 +10,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import kraftaudit.audit.Outcome;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;

@@ -25,8 +25,10 @@ import kraftaudit.audit.Where;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
@@ -50,7 +52,7 @@ final class ClusterIdRules {
         new Rule("M14", "The recorded cluster id equals that of every meta.properties", VIOLATION,
             Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of("M12"), (Check.OnCluster) ClusterIdRules::equalsIdentity),
         new Rule("M15", "Every node has persisted the cluster id that its log holds", NOTE,
-            Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of("I01"), (Check.OnCluster) ClusterIdRules::persisted),
+            Set.of(Need.META_PROPERTIES, Need.PROFILE), List.of(), (Check.OnCluster) ClusterIdRules::persisted),
         new Rule("M16", "Nodes of one quorum are formatted with one cluster id", VIOLATION, Set.of(), List.of("N01"),
             (Check.OnCapture) FormattedIds::check),
         new Rule("M17", "A checkpoint at a level that supports it holds exactly one cluster id", VIOLATION, Set.of(Need.PROFILE),
@@ -124,20 +126,22 @@ final class ClusterIdRules {
         }
     }
 
+    /** Brokers and observers learn the id from the log. A controller that can lead must have been formatted with it. */
     private static void persisted(ClusterInput input, Verdict verdict) {
         for (CopyHistory copy : input.cluster().copies()) {
-            Optional<MetaProperties> identity = copy.scan().metaProperties().flatMap(r -> r.value());
-            List<LogState.Sourced> records = ClusterIdRecords.of(copy.state()).applied();
-            if (identity.isEmpty() || records.isEmpty()) {
+            Optional<FileReading<MetaProperties>> file = copy.scan().metaProperties();
+            Optional<String> recorded = copy.state().clusterId().at(Long.MAX_VALUE).value();
+            if (file.isEmpty() || copy.id().nodeId().isEmpty() || recorded.isEmpty()) {
                 continue;
             }
             verdict.examined();
-            if (identity.get().clusterId().isEmpty()) {
-                verdict.broken(Where.file(copy.id().name(), copy.scan().metaProperties().get().file()),
-                    "meta.properties cluster.id",
-                    ((Event.ClusterId) records.get(0).event()).clusterId() + ", which its own log holds at "
-                    + records.get(0).event().at().offset(),
-                    "none in version " + identity.get().version());
+            int node = copy.id().nodeId().getAsInt();
+            boolean votes = input.cluster().main().flatMap(Branch::lastVoters).filter(set -> set.hasId(node)).isPresent();
+            if (copy.id().clusterId().isEmpty() && (votes || file.get().value().isPresent())) {
+                verdict.broken(votes ? Severity.IRREGULAR : NOTE, Where.file(copy.id().name(), file.get().file()),
+                    "meta.properties cluster.id", recorded.get() + ", which its own log holds",
+                    votes ? "none, but this controller is a voter and can lead"
+                    : "none in version " + file.get().value().orElseThrow().version());
             }
         }
         verdict.otherwise("no copy's log holds a cluster id");
@@ -218,7 +222,9 @@ final class ClusterIdRules {
             return;
         }
         verdict.examined();
-        if (count == 0) {
+        if (count == 0 && Profiles.isGuess(input.profile(), input.cluster())) {
+            verdict.undecided(Profiles.whyUndecided(input.profile(), level));
+        } else if (count == 0) {
             verdict.broken(severity, Where.file(checkpoint.copy(), checkpoint.file()),
                 "metadata.version " + MetadataVersions.shown(level), "one ClusterIdRecord", "has no cluster id in this file");
         } else if (count > 1) {

@@ -21,18 +21,22 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.answers.Copies;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.PartitionMetadata;
+import kraftaudit.reader.identity.QuorumState;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** I: identity files and the other small files beside the log. */
 final class IdentityRules {
     static final List<Rule> ROWS = List.of(
-        new Rule("I01", "Every meta.properties has the format that Kafka writes", IRREGULAR, Set.of(), List.of(),
+        new Rule("I01", "Every meta.properties has the format that Kafka writes", IRREGULAR, Set.of(), List.of("M15"),
             (Check.OnCluster) (in, v) -> readings(in, v, DirectoryScan::metaProperties, IRREGULAR, "no meta.properties")),
         new Rule("I02", "Every quorum-state has the format that Kafka writes", IRREGULAR, Set.of(), List.of(),
             (Check.OnCluster) (in, v) -> readings(in, v, DirectoryScan::quorumState, IRREGULAR, "no quorum-state")),
@@ -66,7 +70,7 @@ final class IdentityRules {
         Map<List<Integer>, List<CopyHistory>> byVoters = new LinkedHashMap<>();
         for (CopyHistory copy : input.cluster().series().current()) {
             copy.scan().quorumState().flatMap(FileReading::value).filter(state -> !state.currentVoters().isEmpty())
-                .ifPresent(state -> {
+                .filter(state -> !wasLeftBehind(input.cluster().main().orElseThrow(), copy, state)).ifPresent(state -> {
                 verdict.examined();
                 byVoters.computeIfAbsent(state.currentVoters().stream().sorted().toList(), v -> new ArrayList<>()).add(copy);
             });
@@ -78,6 +82,13 @@ final class IdentityRules {
                 byVoters.entrySet().stream().map(e -> e.getKey() + " on " + e.getValue().stream().map(r -> r.id().name())
                     .collect(Collectors.joining(", "))).collect(Collectors.joining("; ")));
         }
+    }
+
+    /** Whether a node is not among today's static voters, and stored its list before they elected their leader. */
+    private static boolean wasLeftBehind(Branch main, CopyHistory copy, QuorumState state) {
+        List<Integer> today = main.staticVoters().ids();
+        return !today.isEmpty() && !today.contains(copy.id().nodeId().orElse(-1))
+            && state.leaderEpoch() < main.held().lastEpoch().orElse(-1);
     }
 
     /** Reports the oddities in one small file of each log directory. */
@@ -153,29 +164,27 @@ final class IdentityRules {
                 continue;
             }
             verdict.examined();
-            boolean mayComeWithout = supports(input, copy) && copy.bootstraps().isEmpty();
             if (copy.scan().metaProperties().isPresent()) {
                 continue;
             }
-            boolean holdsId = !ClusterIdRecords.of(copy.state()).applied().isEmpty();
-            if (!mayComeWithout) {
+            if (!input.cluster().recordsClusterId()) {
                 verdict.broken(Where.copy(copy.id().name()), "meta.properties", "a file that names node and directory",
                     "no such file: the copy is named after its folder, and rules that need its node id are undecided");
-            } else if (holdsId) {
-                verdict.broken(NOTE, Where.copy(copy.id().name()), "meta.properties", "the cluster id that its own log holds",
-                    "no such file");
+            } else if (mayBeAVoter(input.cluster(), copy)) {
+                verdict.broken(Where.copy(copy.id().name()), "meta.properties", "a file that names node, directory and cluster",
+                    "no such file: KIP-1262 lets a broker or an observer start without it, but this may be the log of a voter");
+            } else {
+                verdict.broken(NOTE, Where.copy(copy.id().name()), "meta.properties", "",
+                    "no such file: KIP-1262 lets a broker or an observer start without it and learn the cluster id");
             }
         }
         verdict.otherwise("single files were given");
     }
 
-    /**
-     * Whether a broker or observer may start without being formatted: its log has reached a level that supports the cluster
-     * id.
-     */
-    private static boolean supports(ClusterInput input, CopyHistory copy) {
-        return VersionRules.steps(copy.state()) != null && VersionRules.steps(copy.state()).steps().stream()
-            .anyMatch(s -> s.value().isPresent() && s.value().get() >= input.profile().firstLevel());
+    /** Without an id, a copy is only known to be no voter's if it was never formatted, or all voters have other copies. */
+    private static boolean mayBeAVoter(CaptureHistory cluster, CopyHistory copy) {
+        return !copy.bootstraps().isEmpty() && cluster.main().flatMap(Branch::lastVoters)
+            .filter(set -> set.voters().stream().noneMatch(voter -> Copies.of(cluster, voter).isEmpty())).isEmpty();
     }
 
     private static boolean failed(DirectoryScan scan, String name) {

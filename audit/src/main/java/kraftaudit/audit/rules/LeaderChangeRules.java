@@ -111,7 +111,10 @@ final class LeaderChangeRules {
     // ---- E08 ----
 
     /** The voters that decided an election, and where they come from. */
-    private record Expected(SortedSet<Integer> ids, String source) {
+    private record Expected(SortedSet<Integer> ids, String source, Severity severity) {
+        Expected(SortedSet<Integer> ids, String source) {
+            this(ids, source, IRREGULAR);
+        }
     }
 
     static void votersListed(ClusterInput input, Verdict verdict) {
@@ -141,8 +144,9 @@ final class LeaderChangeRules {
         }
         verdict.examined(expected.isEmpty() ? 0 : 1);
         expected.stream().filter(wanted -> !wanted.ids().equals(ids(change.voters()))).findFirst().ifPresent(wanted ->
-            verdict.broken(Where.event(sourced), subject(change), "voters " + shown(wanted.ids()) + ", " + wanted.source(),
-                "voters " + shown(ids(change.voters()))));
+            verdict.broken(wanted.severity(), Where.event(sourced), subject(change),
+                "voters " + shown(wanted.ids()) + ", " + wanted.source(), "voters " + shown(ids(change.voters()))
+                    + (wanted.severity() == Severity.NOTE ? ", so controller.quorum.voters was changed" : "")));
     }
 
     private static String recorded(Step<VoterSet> step) {
@@ -165,8 +169,8 @@ final class LeaderChangeRules {
     }
 
     /**
-     * The voters of a static quorum, as listed by the previous election. For the last election, also those of the
-     * configuration.
+     * The voters of a static quorum: for the last election those of the configuration, and those of the previous election. A
+     * change from one election to the next is only history, unless the quorum went on without it on another branch.
      */
     private static List<Expected> fixed(Branch branch, List<LogState.Sourced> changes, int index) {
         Step<Integer> level = branch.state().kraftVersion().at(changes.get(index).event().at().baseOffset() - 1);
@@ -174,14 +178,14 @@ final class LeaderChangeRules {
         if (!level.known() || level.value().orElse(0) > 0) {
             return expected;
         }
-        if (index > 0) {
-            LogState.Sourced last = changes.get(index - 1);
-            expected.add(new Expected(ids(change(last).voters()),
-                "the static voters that the LeaderChange record at " + last.event().at().offset() + " lists"));
-        }
         if (index == changes.size() - 1) {
             branch.staticVoters().claim().ifPresent(
                 claim -> expected.add(new Expected(new TreeSet<>(claim.ids()), "the static voters by " + claim.source())));
+        }
+        if (index > 0) {
+            LogState.Sourced last = changes.get(index - 1);
+            expected.add(new Expected(ids(change(last).voters()), "the static voters that the LeaderChange record at "
+                + last.event().at().offset() + " lists", branch.isMain() ? Severity.NOTE : IRREGULAR));
         }
         return expected;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.AuditReport;
@@ -58,10 +59,11 @@ public final class Rules {
             .clusters();
     }
 
-    /** Applies only the rules about the voters and the cluster id, and those of {@link #checkStrains}. */
+    /** Applies only the rules about the voters, a split and the cluster id, and those of {@link #checkStrains}. */
     public static List<ClusterReport> checkQuorum(CaptureInput capture) {
         return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture())
-            .filter(rule -> rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || Strain.mayCome(rule.id()))
+            .filter(rule -> rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || Strain.mayCome(rule.id())
+                || Set.of("E12", "R01").contains(rule.id()))
             .toList(), capture).clusters();
     }
 

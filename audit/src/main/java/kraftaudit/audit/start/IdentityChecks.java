@@ -107,7 +107,7 @@ final class IdentityChecks {
         if (disk.scan().isEmpty() && disk.files().isEmpty()) {
             empty(disk);
         } else if (file.isEmpty()) {
-            if (disk.servedBroker() && !Migration.hasZooKeeper(node.node())
+            if (disk.servedBroker() && !Migration.hasZooKeeper(node.node()) && !formatsItself()
                 && disk.files().stream().noneMatch(other -> other.ownName().equals(FILE))) {
                 refuses(disk.label() + " has no meta.properties",
                     rewrite(disk, false, "Check that the file is missing on the node itself, and not just from the files that "
@@ -135,17 +135,24 @@ final class IdentityChecks {
         }
     }
 
+    /** Once the log has the cluster id, KIP-1262 lets a node that is only a broker start without meta.properties. */
+    private boolean formatsItself() {
+        return analysis.cluster().recordsClusterId() && node.node().settings()
+            .filter(settings -> settings.has("process.roles") && !settings.isController()).isPresent();
+    }
+
     private void empty(Disk disk) {
         String what = disk.label() + " is in log.dirs, but is empty and not formatted";
         if (analysis.recovery().isPresent() && disks.size() == 1) {
             // The script of the recovery formats it.
             return;
         }
-        if (node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent()) {
-            found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label()
-                + " is empty, and the container image will format it at the next start",
+        boolean inImage = node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent();
+        if (inImage || formatsItself()) {
+            found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label() + " is empty, and "
+                + (inImage ? "the container image" : "a broker with KIP-1262") + " will format it at the next start",
                 Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check the mount before you "
-                    + "start the container.")));
+                    + "start the " + (inImage ? "container." : "broker."))));
         } else {
             refuses(what, format(""));
         }

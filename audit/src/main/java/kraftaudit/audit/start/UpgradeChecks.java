@@ -29,7 +29,6 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Hosts;
 import kraftaudit.replay.access.NetworkSupport;
@@ -307,8 +306,7 @@ public final class UpgradeChecks {
     }
 
     private void formerControllers() {
-        Optional<VoterSet> voters = analysis.cluster().main().orElseThrow().spans().stream().reduce((first, last) -> last)
-            .flatMap(VoterSpan::voters);
+        Optional<VoterSet> voters = analysis.cluster().main().orElseThrow().lastVoters();
         registrations().filter(node -> node.controller() && supported(node) < target()
             && voters.filter(set -> !set.hasId(node.node())).isPresent()).forEach(node -> blocks(node.subject()
                 + " is not a voter, and its registration allows no metadata.version above "

@@ -33,7 +33,7 @@ final class AnswerLanes {
     Lane metadataVersion() {
         return lane(Subject.Type.METADATA_VERSION, LogState.METADATA_VERSION, row -> {
             Optional<Integer> level = row.facts().flatMap(QuorumRow.Facts::level);
-            if (row.facts().flatMap(QuorumRow.Facts::required).isEmpty()) {
+            if (level.isEmpty() && row.facts().flatMap(QuorumRow.Facts::required).isEmpty()) {
                 return Optional.of(new Shown(Kind.UNKNOWN, "unknown"));
             }
             return level.map(known -> new Shown(Kind.LEVEL, MetadataVersions.shown(known)));

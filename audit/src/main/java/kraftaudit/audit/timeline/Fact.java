@@ -22,10 +22,18 @@ public sealed interface Fact {
     record Epoch(int epoch, OptionalInt leader) implements Fact {
     }
 
-    /** @param ids an id is there twice if two directories have it */
-    record Voters(List<Integer> ids, boolean fromZeroCheckpoint) implements Fact {
+    /**
+     * @param ids    an id is there twice if two directories have it
+     * @param number the same for sets with the same ids and directories, counted from 0 in the order of the lanes; -1 for none
+     */
+    record Voters(List<Integer> ids, boolean fromZeroCheckpoint, int number) implements Fact {
         public Voters {
             ids = List.copyOf(ids);
+        }
+
+        /** A set without a number. */
+        public Voters(List<Integer> ids, boolean fromZeroCheckpoint) {
+            this(ids, fromZeroCheckpoint, -1);
         }
     }
 

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.batch.Sorted;
+import kraftaudit.replay.Status;
 
 /**
  * One line of the picture: items of the same sort, by offset. They may overlap. Finding the items in a range, or the one with
@@ -139,9 +141,9 @@ public final class Lane {
         return equal;
     }
 
-    /** Such as {@code offset 54}. Voters and levels are in force at high watermarks, so theirs are named instead. */
+    /** Such as {@code offset 54}. Voters and levels are in force at high watermarks, so theirs are named, unless lost. */
     public String where(Item item) {
-        if (group() != Group.VOTERS && group() != Group.LEVELS) {
+        if (group() != Group.VOTERS && group() != Group.LEVELS || item.status().equals(Optional.of(Status.LOST))) {
             return range("offset", item.offsetFrom(), item.offsetTo() - 1);
         }
         return range("high watermark", item.offsetFrom() == 0 ? 0 : item.offsetFrom() + 1, item.offsetTo());

@@ -2,12 +2,15 @@ package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Locator;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.Branch;
@@ -28,6 +31,7 @@ final class VoterLanes {
     private final CaptureHistory history;
     private final Clocks clocks;
     private final Map<Key, List<Item>> items = new TreeMap<>(Comparator.comparingInt(Key::id).thenComparing(Key::directoryId));
+    private final Map<List<Key>, Integer> numbers = new HashMap<>();
 
     private VoterLanes(CaptureHistory history, Clocks clocks) {
         this.history = history;
@@ -71,7 +75,8 @@ final class VoterLanes {
 
     private List<Item> sets(Branch branch) {
         List<Item> sets = new ArrayList<>();
-        List<VoterSpan> spans = branch.spans();
+        Watermarks watermarks = new Watermarks(history, branch);
+        List<VoterSpan> spans = watermarks.spans();
         for (int i = 0; i < spans.size(); i++) {
             VoterSpan span = spans.get(i);
             // The axis begins where the log begins.
@@ -80,11 +85,17 @@ final class VoterLanes {
                     + (span.source() == VoterSource.STATIC ? " by configuration" : fromZeroCheckpoint(span)
                     ? " by the zero checkpoint" : "");
                 Fact fact = span.voters().<Fact>map(set -> new Fact.Voters(set.voters().stream().map(Voter::id).toList(),
-                    fromZeroCheckpoint(span))).orElse(Fact.NONE);
-                sets.add(item(branch, i, span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS, label).with(fact));
+                    fromZeroCheckpoint(span), number(set))).orElse(Fact.NONE);
+                Kind kind = span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS;
+                sets.add(item(branch, spans, i, kind, label + QuorumWords.provenTo(watermarks, span)).with(fact));
             }
         }
         return sets;
+    }
+
+    private int number(VoterSet set) {
+        return numbers.computeIfAbsent(set.voters().stream().map(voter -> new Key(voter.id(), voter.directoryId())).toList(),
+            first -> numbers.size());
     }
 
     /** The ids in braces; an id is there twice if two directories have it. */
@@ -101,11 +112,14 @@ final class VoterLanes {
     }
 
     private Item item(Branch branch, int index, Kind kind, String label) {
-        VoterSpan span = branch.spans().get(index);
+        return item(branch, branch.spans(), index, kind, label);
+    }
+
+    private Item item(Branch branch, List<VoterSpan> spans, int index, Kind kind, String label) {
+        VoterSpan span = spans.get(index);
         // The timestamp in a zero checkpoint is that of the format command, which has no place in the log.
         long begun = fromZeroCheckpoint(span) ? -1 : begun(span);
-        long ended = index + 1 < branch.spans().size() ? begun(branch.spans().get(index + 1))
-            : clocks.end(branch);
+        long ended = index + 1 < spans.size() ? begun(spans.get(index + 1)) : clocks.end(branch);
         Locator locator = span.record().map(Places::locator)
             .orElse(Locator.offset(span.copies().isEmpty() ? "" : span.copies().get(0), from(span)));
         return new Item(kind, from(span), Math.max(to(span), from(span)), begun, ended, span.status(), label, locator);
@@ -113,7 +127,9 @@ final class VoterLanes {
 
     /** A checkpoint can show the voters for days before its own time. */
     private static long begun(VoterSpan span) {
-        return span.record().filter(cause -> cause.offset() <= from(span)).map(Cause::timestamp).orElse(-1L);
+        return span.record().filter(cause -> cause.offset() <= from(span)
+            && (cause.kind() != Cause.Kind.RECORD || cause.offset() == from(span)))
+            .map(Cause::timestamp).orElse(-1L);
     }
 
     // ---- one lane a voter ----

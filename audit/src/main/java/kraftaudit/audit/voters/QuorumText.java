@@ -17,6 +17,7 @@ import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.ClusterIdWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
+import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
@@ -24,7 +25,9 @@ import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.ProofKind;
 
@@ -64,38 +67,40 @@ public final class QuorumText {
         CaptureHistory cluster = table.cluster().cluster();
         List<Split> splits = Split.all(cluster);
         splits.forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
-        Optional<List<Integer>> committed = at.isPresent() ? table.committedAt(at.getAsLong()) : Optional.empty();
-        if (at.isPresent()) {
-            page.line(0, 2, "Committed voters at high watermark " + Names.number(at.getAsLong()) + ": "
-                + committed.map(English::list).orElseGet(() -> whyOpen(cluster, splits)));
-        }
+        at.ifPresent(highWatermark -> answersAt(table, highWatermark));
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
         if (at.isEmpty()) {
             AnswersText.answer(page, CommittedVoters.of(cluster));
-        } else if (committed.isEmpty() || endsEarly) {
+        } else if (table.committedAt(at.getAsLong()).isEmpty() || endsEarly) {
             CommittedVoters latest = CommittedVoters.of(cluster);
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
-        page.line(0, 2, "Cluster id check: " + ClusterIdWords.summary(table));
+        page.line(0, 2, "Cluster id check" + (at.isEmpty() ? ": " : " of the whole log: ") + ClusterIdWords.summary(table));
         String whose = splits.isEmpty() ? "" : " That is the log of " + splits.get(0).main().name() + ".";
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
     }
 
-    private String whyOpen(CaptureHistory cluster, List<Split> splits) {
-        long highWatermark = at.getAsLong();
-        if (cluster.main().filter(main -> highWatermark <= main.provenEnd()).isEmpty()) {
-            return "not proven; it may never have been reached";
+    private void answersAt(QuorumTable table, long highWatermark) {
+        CaptureHistory cluster = table.cluster().cluster();
+        List<QuorumRow> rows = table.at(highWatermark);
+        String where = " at high watermark " + Names.number(highWatermark);
+        for (QuorumRow row : rows) {
+            Optional<VoterAnswer> answer = row.facts().map(QuorumRow.Facts::voters);
+            String whose = answer.filter(its -> rows.size() > 1 || !its.branch().isMain())
+                .map(its -> ", " + QuorumWords.whose(cluster, its.branch())).orElse("");
+            page.line(0, 2, "Committed voters" + where + whose + ": "
+                + answer.map(QuorumWords::answer).orElse("unknown (no copy holds the records below it)"));
+            answer.flatMap(its -> its.appended(highWatermark)).ifPresent(ids -> page.line(0, 2, "Appended voters" + where + whose
+                + ": " + English.list(ids) + " (a change was in progress)"));
         }
-        boolean disputed = splits.stream().anyMatch(split -> highWatermark > split.offset());
-        return disputed ? "not proven, because each side has committed its own records" : "not proven";
     }
 
     private void lines(QuorumTable table) {
         List<QuorumLine> lines = (everyRow ? QuorumLines.all(table) : QuorumLines.ofVoters(table)).stream()
             .filter(line -> at.isEmpty() || line.row().filter(row -> row.holds(at.getAsLong())).isPresent()).toList();
         if (lines.isEmpty()) {
-            page.line(0, 2, "This cluster has no high watermark " + Names.number(at.orElseThrow()) + ".");
+            page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().cluster(), at.orElseThrow()));
             return;
         }
         // If all times are on one day, its date is the heading of their column.
@@ -113,6 +118,8 @@ public final class QuorumText {
         CaptureHistory cluster = table.cluster().cluster();
         Lookalikes.found(table.cluster().analysis().profile())
             .ifPresent(numbers -> page.line(0, 2, "The ClusterIdRecord was " + numbers + "."));
+        cluster.main().map(Branch::staticVoters).filter(fixed -> !fixed.agree()).ifPresent(fixed ->
+            page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
         boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);
         if (onYourWord) {

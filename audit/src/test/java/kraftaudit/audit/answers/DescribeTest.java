@@ -128,12 +128,7 @@ class DescribeTest {
         assertEquals("its copy leaves this branch at 52 and goes on to 58", node(now(history), 1).note());
         assertEquals(OptionalLong.of(52), node(now(history), 1).logEndOffset());
 
-        List<Description> both = Describe.at(history, 55);
-        assertEquals(List.of(true, false), both.stream().map(a -> a.branch().main()).toList());
-        assertEquals(List.of(1, 2, 3, 4), List.copyOf(
-            ((Description.Recorded) both.get(1).committed()).span().voters().get().ids()));
-        assertEquals(Optional.of(Status.LOST), both.get(1).status());
-        assertEquals(List.of("node1", "node4"), both.get(1).branch().copies().stream().sorted().toList());
+        assertEquals(List.of(true), Describe.at(history, 55).stream().map(a -> a.branch().main()).toList());
         assertEquals(1, Describe.at(history, 52).size(), "below the fork the branches are one");
     }
 
@@ -219,10 +214,10 @@ class DescribeTest {
 
     @Test
     void withoutKnownVotersNobodyIsAnObserver() {
-        WrittenLog log = WrittenLog.of("static 1 2 3; lead 1; mv 21; noop 3");
+        WrittenLog log = WrittenLog.of("static 1 2 3; epoch 1; mv 21; noop 3");
         Description answer = now(copies("node1", log.node("id", 1, 1).staticQuorumState(1, 1, List.of(1, 2, 3)),
             "node2", log.node("id", 2, 1).staticQuorumState(1, 1, List.of(1, 2))));
-        assertEquals("unknown", current(answer), "the two quorum-states disagree");
+        assertEquals("unknown", current(answer), "the two quorum-states disagree, and no election is here");
         assertTrue(answer.nodes().isEmpty());
     }
 

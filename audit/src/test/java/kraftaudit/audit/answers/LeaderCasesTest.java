@@ -152,7 +152,7 @@ class LeaderCasesTest {
     void listedVotersAreThoseInForce() throws Exception {
         AuditReport changed = elected(1, List.of(1, 2), List.of(1, 2));
         assertEquals(List.of("E08"), broken(changed));
-        assertEquals("epoch 7: voters 1, 2; expected voters 1, 2, 3, the static voters that the LeaderChange record at 33 lists",
+        assertEquals("epoch 7: voters 1, 2; expected voters 1, 2, 3, the static voters by currentVoters in quorum-state of node2",
             message(finding(changed, "E08")));
 
         AuditReport configured = WrittenCapture.of(
@@ -196,8 +196,7 @@ class LeaderCasesTest {
         assertEquals(2, cluster.branches().size());
         assertEquals(Status.PROVEN, cluster.status(101, 2));
         assertEquals(Status.PROVEN, cluster.status(101, 3));
-        assertEquals("epoch 3: voters 0, 1, 2; expected voters 0, the static voters that the LeaderChange record at 0 lists",
-            message(finding(report, "E08")));
+        assertEquals(Severity.NOTE, finding(report, "E08").severity());
     }
 
     // ---- quorum-state ----

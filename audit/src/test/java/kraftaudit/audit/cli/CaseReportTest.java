@@ -65,7 +65,7 @@ class CaseReportTest {
         String pageOne = pageOne(html);
         for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31", "Result: something was lost",
             "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "Nodes 1, 2, 3 since 2026-11-29 20:06:55Z",
-            "Cluster id check Not applicable", "Not examined partition folders", "47 to 70 1, 2, 3 added controller 3 proven",
+            "Cluster id check Not applicable", "Not examined partition folders", "47 to 69 1, 2, 3 added controller 3 proven",
             "2026-11-29 20:06:59Z adding controller 4 at offset 54", "kraft-audit verify",
             "signature Examined by Platform team")) {
             assertTrue(pageOne.contains(part), part + " in " + pageOne);
@@ -78,7 +78,7 @@ class CaseReportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"cluster-id-at-upgrade | Cluster id check Passes at high watermarks 26 to 122",
-        "cluster-id-other-numbers | record type 29 (expected 30) and feature level 31", "made/never | (provisional)",
+        "cluster-id-other-numbers | record type 29 (expected 30) and feature level 31", "made/never | Undecided",
         "made/other-in-meta-properties | Cluster id check FAILS", "made/missing-in-checkpoint | Cluster id check FAILS",
         "split-quorum | split: controllers 1 and 2 against 3, 4 and 5",
         "night-of-trouble | User:* is now denied",

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Options, exit codes and one-line errors, in process. */
 class CommandLineToolTest {
     private static final String STATIC = Samples.folder("static-3.9").toString();
-    private static final String BROKEN = Samples.folder("made/never").toString();
+    private static final String BROKEN = Samples.folder("made/two-different-ids").toString();
 
     @TempDir
     Path folder;
@@ -299,7 +298,7 @@ class CommandLineToolTest {
     @Test
     void whatTheOperatorAddsIsUsed() {
         String dynamic = Samples.folder("static-to-dynamic").toString();
-        assertTrue(run("voters", "--at", "40", dynamic).out().contains("at high watermark 40: not proven"));
+        assertTrue(run("voters", "--at", "40", dynamic).out().contains("at high watermark 40: 1, 2, 3 (if it was reached)"));
         assertTrue(run("voters", "--high-watermark", "35@1", dynamic).out().contains("The proofs include your word"));
         Ran told = run("voters", "--details", "--at", "40", "--high-watermark", "35@1", dynamic);
         assertTrue(told.out().contains("OPERATOR") && told.out().contains("supplied by the person who ran the audit"),
@@ -317,12 +316,12 @@ class CommandLineToolTest {
         String node = log.node("an-id", 1, 1).write(folder.resolve("n")).toString();
         List<String> rows = run("voters", "--format", "csv", node).out().lines().toList();
         String time = kraftaudit.audit.report.Times.iso(WrittenLog.START + 103_000).orElseThrow();
-        assertTrue(rows.get(1).matches("an-id,0,103,,,UNKNOWN,,,,,,,,node1,node1"), rows::toString);
+        assertTrue(rows.get(1).matches("an-id,0,103,,,UNKNOWN,,,,,,,,node1,node1,"), rows::toString);
         assertEquals("an-id,104,106,UNPROVEN,,VOTERS_RECORD,103,2," + time + ",,1," + WrittenVoter.directory(1, 1)
-            + ",CONTROLLER://c1.example:9093,node1,node1", rows.get(2), rows::toString);
+            + ",CONTROLLER://c1.example:9093,node1,node1,", rows.get(2), rows::toString);
         assertEquals(4, rows.size(), rows::toString);
         assertTrue(run("voters", "--format", "csv", STATIC).out().lines().skip(1)
-            .allMatch(l -> l.matches("kRaftAuditSampleClust0,0,61,,,STATIC,,,,0?,[123],,(,node1;node2;node3){2}")),
+            .allMatch(l -> l.matches("kRaftAuditSampleClust0,0,61,,,STATIC,,,,0?,[123],,(,node1;node2;node3){2},34")),
             run("voters", "--format", "csv", STATIC).out());
     }
 }

@@ -157,7 +157,7 @@ class CompliancePackageTest {
         Ran ran = Ran.run("audit", "-o", folder.resolve("out").toString(), SAMPLE.toString());
         assertTrue(ran.out().startsWith("The change that added controller 4 as a voter was lost: "), ran.out());
         assertTrue(ran.flat().endsWith(sha256(Files.readAllBytes(folder.resolve("out/manifest.json"))) + " "), ran.flat());
-        Ran worse = Ran.run("audit", "-o", folder.resolve("worse").toString(), Samples.folder("made/never").toString());
+        Ran worse = Ran.run("audit", "-o", folder.resolve("worse").toString(), Samples.folder("made/later-batch").toString());
         assertEquals(1, worse.code());
         assertEquals(1, new ObjectMapper().readTree(Files.readAllBytes(folder.resolve("worse/manifest.json"))).get("exitCode")
             .asInt());

@@ -124,8 +124,8 @@ class DescribeCompareTest {
         write("a/node1", WrittenLog.of(BORN + "noop 5").node("first", 1, 1));
         write("b/node1", WrittenLog.of("lead 1 + kraft 1 + voters 1 2; begin + mv 33 + end; noop 50").node("second", 1, 1));
         Ran all = run("describe", folder);
-        assertTrue(all.flat().contains("Cluster first, main branch of node1")
-            && all.flat().contains("Cluster second, main branch of node1"), all.out());
+        assertTrue(all.flat().contains("Cluster first, in the log of node1")
+            && all.flat().contains("Cluster second, in the log of node1"), all.out());
         Ran at = run("describe", "--at", "40", folder);
         assertEquals(ExitCode.NOTHING, at.code());
         assertFalse(at.out().contains("first"), "which does not go as far");

@@ -107,7 +107,7 @@ class JsonSchemaTest {
     @Test
     void theManifestFits(@TempDir Path folder) throws Exception {
         String out = folder.resolve("out").toString();
-        Ran.run("audit", "-o", out, Samples.folder("made/never").toString());
+        Ran.run("audit", "-o", out, Samples.folder("made/later-batch").toString());
         assertFits("manifest", Files.readString(Path.of(out, "manifest.json")));
         assertFits("audit", Files.readString(Path.of(out, "report.json")));
         assertFits("verify", Ran.run("verify", "--format", "json", out, Samples.folder("made/open").toString()).out());

@@ -20,7 +20,7 @@ final class KeptValues {
 
     private final Set<String> corrected;
 
-    /** @param corrected paths such as {@code $.clusters[].offline} whose earlier value was wrong; only their type has to stay */
+    /** @param corrected paths such as {@code $.clusters[].offline} whose earlier value was wrong; may now be null */
     KeptValues(Set<String> corrected) {
         this.corrected = corrected;
     }
@@ -33,7 +33,8 @@ final class KeptValues {
         String field = path.substring(path.lastIndexOf('.') + 1);
         boolean sameType = earlier.getNodeType() == today.getNodeType();
         boolean wasUnknown = earlier.isNull() && !today.isMissingNode();
-        if (wasUnknown || sameType && (corrected.contains(path) || OF_THE_BUILD.contains(field))) {
+        boolean wasWrong = corrected.contains(path) && (sameType || today.isNull());
+        if (wasUnknown || wasWrong || sameType && OF_THE_BUILD.contains(field)) {
             return List.of();
         }
         if (sameType && earlier.isObject()) {

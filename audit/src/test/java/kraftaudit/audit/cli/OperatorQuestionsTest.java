@@ -19,11 +19,10 @@ class OperatorQuestionsTest {
 
     /** The set with 4 was only written; the other copies show that it was lost. */
     @Test
-    void provenVotersComeBeforeThoseThatWereOnlyWritten() {
+    void votersThatWereOnlyWrittenComeWithTheProvenOnes() {
         String answer = Ran.run("voters", "--at", "end", LOST + "/node1").flat();
-        int proven = answer.indexOf("Latest committed voters: 1, 2, 3 (proven");
-        assertTrue(proven > 0 && proven < answer.indexOf("1, 2, 3, 4"), answer);
-        assertTrue(answer.startsWith("Committed voters at high watermark 58: not proven"), answer);
+        assertTrue(answer.contains("Latest committed voters: 1, 2, 3 (proven"), answer);
+        assertTrue(answer.startsWith("Committed voters at high watermark 58: 1, 2, 3, 4 (if it was reached)"), answer);
     }
 
     @Test
@@ -60,7 +59,7 @@ class OperatorQuestionsTest {
     /** Two clusters with one id: a finding about the whole capture decides what its rows say. */
     @Test
     void theSummaryOfManyCapturesDoesNotContradictItself(@TempDir Path folder) throws IOException {
-        for (String sample : new String[] {"never", "at-format"}) {
+        for (String sample : new String[] {"later-batch", "at-format"}) {
             Path from = Samples.folder("made/" + sample);
             try (Stream<Path> files = Files.walk(from)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -78,8 +78,9 @@ class QuarterTest {
     @Test
     void pageOneAnswersTheQuestionsOfAnAuditor() throws Exception {
         List<CSVRecord> rows = table("quarter/quorum.csv");
-        assertEquals(List.of("PASS", "NOT_EXAMINED", "PASS"), column(rows, "result"));
-        assertEquals(column(table("quarter/coverage.csv"), "from"), column(rows, "from"));
+        assertEquals(List.of("PASS", "PASS", "NOT_EXAMINED", "PASS"), column(rows, "result"));
+        assertEquals("UNPROVEN", rows.get(1).get("reached"), "the last records before the gap");
+        assertTrue(column(rows, "from").containsAll(column(table("quarter/coverage.csv"), "from")));
         String pageOne = CaseReportTest.pageOne(Files.readString(folder.resolve("quarter/report.html")));
         for (String answer : List.of("Not covered 2027-01-12 01:", "(6 d 10 h)", "Nodes 1, 2, 3, at every examined moment",
             "Cluster id check Not applicable", "User:newcomer", "Lost access User:contractor lost READ on topic clickstream-0")) {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
 import org.apache.commons.csv.CSVRecord;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The central table agrees with the live quorum, with the table of voters and with the rules. */
+/** The central table agrees with the live quorum and with the rules. */
 class QuorumTableTest {
     private static List<CSVRecord> table(String sample) throws Exception {
         return Ran.run("voters", "--table", "--format", "csv", Samples.folder(sample).toString()).csv();
@@ -50,10 +49,9 @@ class QuorumTableTest {
 
     @ParameterizedTest
     @MethodSource("kraftaudit.written.Samples#names")
-    void rowsHaveNoHoleAndAgreeWithVotersAndRules(String sample) throws Exception {
+    void rowsHaveNoHoleAndAgreeWithRules(String sample) throws Exception {
         String folder = Samples.folder(sample).toString();
         List<CSVRecord> rows = table(sample);
-        List<CSVRecord> spans = Ran.run("voters", "--format", "csv", folder).csv();
         long next = 0;
         for (int i = 0; i < rows.size(); i++) {
             CSVRecord row = rows.get(i);
@@ -61,16 +59,6 @@ class QuorumTableTest {
             next = number(row, "high_watermark_to") + 1;
             if (i > 0) {
                 assertEquals(rows.get(i - 1).get("until"), row.get("from"));
-            }
-            if (!row.get("result").equals("NOT_EXAMINED")) {
-                // The spans of the main branch come first.
-                CSVRecord span = spans.stream().filter(any -> holds(any, number(row, "high_watermark_to"))).findFirst()
-                    .orElseThrow();
-                String voters = spans.stream().dropWhile(any -> any != span)
-                    .takeWhile(any -> any.get("high_watermark_from").equals(span.get("high_watermark_from"))
-                        && any.get("copies").equals(span.get("copies")))
-                    .map(any -> any.get("voter_id")).collect(Collectors.joining(";"));
-                assertEquals(List.of(voters, span.get("status")), List.of(row.get("committed_voters"), row.get("status")));
             }
         }
         boolean broken = Ran.run("audit", "--format", "csv", folder).csv().stream().anyMatch(outcome ->
@@ -135,13 +123,6 @@ class QuorumTableTest {
     void theAnswersComeFirst(String sample, String answer) {
         Ran voters = Ran.run("voters", Samples.folder(sample).toString());
         assertTrue(String.join(" ", voters.lines().subList(0, 2)).contains(answer), voters.out());
-    }
-
-    /** The row has the time of the main branch, and the diagnosis that of the other one. */
-    @Test
-    void aSplitSaysWhenEachSideBegan() {
-        String voters = Ran.run("voters", Samples.folder("split-quorum").toString()).flat();
-        assertTrue(voters.contains("controllers 1 and 2 (since 07:48:29Z) against 3, 4 and 5 (since 07:48:45Z)"), voters);
     }
 
     @ParameterizedTest

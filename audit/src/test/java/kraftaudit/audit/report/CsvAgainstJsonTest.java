@@ -122,7 +122,10 @@ class CsvAgainstJsonTest {
                 }
             }
         }
-        assertEquals(told, parse(VotersCsv.render(capture, OptionalLong.empty(), true)));
+        // JSON has the bound of the proof on the branch, and no deprecated twin of heldBy.
+        int columns = VotersCsv.HEADER.indexOf("replicas");
+        assertEquals(told.stream().map(row -> row.subList(0, columns)).toList(),
+            parse(VotersCsv.render(capture, OptionalLong.empty(), true)).stream().map(row -> row.subList(0, columns)).toList());
     }
 
     @ParameterizedTest

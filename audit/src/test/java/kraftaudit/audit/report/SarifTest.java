@@ -97,7 +97,7 @@ class SarifTest {
     /** The schema is really applied: it refuses what it forbids. */
     @Test
     void theSchemaRefuses() throws Exception {
-        String sound = Sarif.render(report(Samples.folder("made/never")));
+        String sound = Sarif.render(report(Samples.folder("made/later-batch")));
         ObjectNode level = (ObjectNode) JSON.readTree(sound);
         ((ObjectNode) level.get("runs").get(0).get("results").get(0)).put("level", "grave");
         assertFalse(faults(level).isEmpty());

@@ -334,7 +334,7 @@ class ClusterIdCasesTest {
         assertEquals(List.of(), held.findings());
 
         NodeDirectory knows = log(data(60, mv(p.firstLevel()), cid(p, ID)))
-            .file("meta.properties", NodeFiles.metaPropertiesV2(Optional.empty(), 2, Optional.of(WrittenVoter.directory(2, 1))));
+            .file("meta.properties", NodeFiles.metaPropertiesV2(Optional.empty(), 9, Optional.of(WrittenVoter.directory(9, 1))));
         AuditReport note = audit(folder.resolve("knows"), p, knows);
         assertEquals(List.of("M15"), Auditing.of(note, "M1").stream().map(Finding::ruleId).toList());
         assertEquals(Severity.NOTE, finding(note, "M15").severity());

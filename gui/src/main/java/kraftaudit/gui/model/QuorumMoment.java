@@ -1,6 +1,5 @@
 package kraftaudit.gui.model;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,15 +8,17 @@ import java.util.TreeMap;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.timeline.LevelLanes;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
-import kraftaudit.replay.VoterSpan;
 
 /**
  * The quorum at one high watermark, on every branch that reaches it.
@@ -32,8 +33,7 @@ public record QuorumMoment(long highWatermark, List<OnBranch> branches) {
 
     /**
      * @param committed  the span of committed voters
-     * @param appended   the latest set at or below offset {@code highWatermark}, which the leader used once the record at that
-     *                   offset was appended; empty if unknown
+     * @param appended   the latest set that the leader had certainly appended; empty if unknown
      * @param appendedAt the step that set the appended voters
      * @param status     commit status of the last record below the high watermark; empty at the beginning
      * @param proofs     the proofs that cover this record, strongest first
@@ -57,32 +57,21 @@ public record QuorumMoment(long highWatermark, List<OnBranch> branches) {
 
     /** The state at a high watermark, without branches that do not reach it. */
     public static QuorumMoment of(CaptureHistory history, long highWatermark) {
-        List<OnBranch> on = new ArrayList<>();
-        for (Branch branch : history.branches()) {
-            long end = branch.spans().isEmpty() ? branch.held().endOffset() : branch.spans().get(branch.spans().size() - 1).to();
-            if (highWatermark <= Math.max(end, branch.held().endOffset()) && highWatermark > branch.forkOffset().orElse(-1)) {
-                on.add(of(history, branch, highWatermark));
-            }
-        }
-        return new QuorumMoment(highWatermark, on);
+        return new QuorumMoment(highWatermark, Watermarks.at(history, highWatermark).stream()
+            .map(answer -> of(history, answer, highWatermark)).toList());
     }
 
-    private static Optional<VoterSpan> span(Branch branch, long h) {
-        return branch.spans().stream().filter(s -> s.from() <= h && h <= s.to()).findFirst();
-    }
-
-    private static OnBranch of(CaptureHistory history, Branch branch, long h) {
+    private static OnBranch of(CaptureHistory history, VoterAnswer answer, long h) {
+        Branch branch = answer.branch();
         LogState state = branch.state();
-        // Before its own first voters record, a branch has the voters of the part that it shares with the main branch.
-        long shared = Math.min(h, branch.forkOffset().orElse(h));
-        Optional<VoterSpan> committed = span(branch, h).or(() -> history.main().flatMap(main -> span(main, shared)));
-        Step<VoterSet> step = state.voters().at(h);
+        Optional<VoterSpan> committed = Optional.of(answer.span());
+        Step<VoterSet> step = state.voters().at(answer.lastAppended(h));
         Optional<VoterSet> appended = step.value()
             .or(() -> committed.filter(s -> s.record().isEmpty()).flatMap(VoterSpan::voters));
         Optional<Status> appendedStatus = step.value().isEmpty() || step.cause().epoch() < 0 ? Optional.empty()
             : Optional.of(history.status(step.cause().offset(), step.cause().epoch()));
         OptionalInt epoch = h > 0 ? branch.held().epochAt(h - 1) : OptionalInt.empty();
-        Optional<Status> status = epoch.isPresent() ? Optional.of(history.status(h - 1, epoch.getAsInt())) : Optional.empty();
+        Optional<Status> status = epoch.isPresent() ? Optional.of(answer.reached()) : Optional.empty();
         SortedMap<String, String> levels = new TreeMap<>();
         levels.put("kraft.version", LevelLanes.kraftVersion(state.kraftVersion().at(h - 1)));
         state.features().forEach((name, steps) -> {

@@ -15,6 +15,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.timeline.BrokerLanes;
+import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
@@ -68,6 +69,12 @@ final class Rows {
         summaries.stream().filter(summary -> rows.stream()
             .anyMatch(row -> summary.parts().contains(row.key()) && hasEmergency(row)))
             .forEach(summary -> folded.remove(summary.row().key()));
+        // The lanes of single voters show who came and who went, but must not push an emergency out of view.
+        boolean changed = rows.stream().flatMap(row -> row.lanes().stream()).flatMap(lane -> lane.items().stream())
+            .anyMatch(item -> item.fact() instanceof Fact.Voters set && set.number() > 0);
+        if (changed && rows.stream().noneMatch(Rows::hasEmergency)) {
+            voters.ifPresent(summary -> folded.remove(summary.row().key()));
+        }
         answers = ANSWERS.stream().flatMap(type -> rows.stream()
             .filter(row -> row.lanes().get(0).subject().isMain(type)).limit(1)).map(Row::key).toList();
     }

@@ -102,8 +102,7 @@ public final class EventDecoder {
             }
         } catch (Malformed malformed) {
             value.moveTo(message);
-            if (apiKey == profile.apiKey() && profile.tentative() && Schemas.builtIn().typeName(apiKey).isEmpty()
-                && lastLevel.orElse(0) < profile.firstLevel()) {
+            if (apiKey == profile.apiKey() && profile.tentative() && Schemas.builtIn().typeName(apiKey).isEmpty()) {
                 // The key is not settled, and other drafts claim it too.
                 unknown(at, apiKey, version, value, events);
             } else {

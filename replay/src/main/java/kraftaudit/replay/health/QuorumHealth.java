@@ -197,8 +197,7 @@ public final class QuorumHealth {
 
     private void voters(Health health) {
         List<CopyHistory> newest = new ArrayList<>();
-        Optional<VoterSet> voters = main.spans().isEmpty() ? Optional.empty() : main.spans().get(main.spans().size() - 1)
-            .voters();
+        Optional<VoterSet> voters = main.lastVoters();
         for (int voter : voters.map(set -> List.copyOf(set.ids())).orElse(List.of())) {
             history.series().current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter))
                 && lastRun(copy).isPresent())

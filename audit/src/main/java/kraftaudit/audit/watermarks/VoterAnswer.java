@@ -1,0 +1,68 @@
+package kraftaudit.audit.watermarks;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftaudit.reader.event.RecordAt;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
+
+/**
+ * Who the committed voters are at a high watermark of one branch, and how far that is proven.
+ *
+ * @param span      the voters and their source; it can cover more high watermarks than this answer does
+ * @param reached   the status of the record below the high watermark. UNPROVEN: these voters, if it was reached. LOST: it never
+ *                  was one, so the number is only an offset
+ * @param disputed  whether another quorum committed other records below it
+ * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
+ * @param assumed   whether static voters are only known from later settings, because no copy holds the election of that epoch
+ * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
+ */
+public record VoterAnswer(Branch branch, VoterSpan span, Status reached, boolean disputed, boolean bootstrap, boolean assumed,
+    Optional<List<Integer>> actedOn) {
+    /** Node ids, ascending; empty if the voters are unknown. */
+    public Optional<List<Integer>> ids() {
+        return span.voters().map(set -> List.copyOf(set.ids()));
+    }
+
+    /** Whether the record of the voters is proven, or they are the known settings of a static quorum. */
+    public boolean votersAreKnown() {
+        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN && reached != Status.LOST;
+    }
+
+    /** Whether these were the cluster's committed voters, without any condition. */
+    public boolean isProven() {
+        return votersAreKnown() && reached == Status.PROVEN && !disputed;
+    }
+
+    /** The weaker of the proofs for the voters record and for the high watermark; empty if no record has the voters. */
+    public Optional<Status> status() {
+        return span.status().map(ofRecord -> reached == Status.PROVEN || ofRecord == Status.LOST ? ofRecord : reached);
+    }
+
+    /** The span, cut to high watermarks that have this answer and with no more than their proof. */
+    public VoterSpan cut(long first, long last) {
+        return new VoterSpan(first, last, span.source(), status(), status().equals(span.status()) ? span.proofs() : List.of(),
+            span.voters(), span.record(), span.kraftVersion(), span.copies(), span.why());
+    }
+
+    /**
+     * The last offset that had certainly been appended when the high watermark was last {@code highWatermark}. It moved on
+     * because the record there was replicated, unless a later epoch wrote that record. A batch is appended as a whole.
+     */
+    public long lastAppended(long highWatermark) {
+        OptionalInt epoch = branch.held().epochAt(highWatermark - 1);
+        if (epoch.isEmpty() || !branch.held().epochAt(highWatermark).equals(epoch)) {
+            return highWatermark - 1;
+        }
+        return branch.state().events().from(highWatermark).stream().map(sourced -> sourced.event().at())
+            .takeWhile(at -> at.baseOffset() <= highWatermark).mapToLong(RecordAt::offset).reduce(highWatermark, Math::max);
+    }
+
+    /** The appended voters at a high watermark that has this answer, if they are other nodes: a change was in progress. */
+    public Optional<List<Integer>> appended(long highWatermark) {
+        return branch.state().voters().at(lastAppended(highWatermark)).value().map(set -> List.copyOf(set.ids()))
+            .filter(appended -> ids().filter(committed -> !committed.equals(appended)).isPresent());
+    }
+}

@@ -1,0 +1,168 @@
+package kraftaudit.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Assumption;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
+import kraftaudit.simulation.SimulatedCapture;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares the answer for every high watermark of every branch with what happened. {@code -Dhistories=N -Dseed=FIRST} turns it
+ * into a campaign, which prints its counts.
+ */
+class WatermarkSimulationTest {
+    private final List<String> faults = new ArrayList<>();
+    private final Map<String, Long> counts = new TreeMap<>();
+
+    @Test
+    void noAnswerIsFalse() {
+        SimulatedCapture.eachWithResizing(Simulated.FIRST_SEED, Simulated.HISTORIES,
+            (capture, cluster) -> check(capture, cluster, UnaryOperator.identity()));
+        if (System.getProperty("histories") != null) {
+            counts.forEach((what, count) -> System.out.println(count + " " + what));
+        }
+        assertEquals(List.of(), faults.stream().limit(20).toList(), () -> faults.size() + " captures have false answers");
+        for (String tried : List.of("answers PROVEN", "answers UNPROVEN", "answers LOST", "answers in a split", "unknown voters",
+            "changes in progress", "captures that begin late", "captures with static quorums grown",
+            "captures with static quorums shrunk", "captures with upgrades to kraft.version 1")) {
+            assertTrue(counts.containsKey(tried), () -> tried + " was not tried: " + counts);
+        }
+    }
+
+    @Test
+    void todaysStaticVotersForAllTimesAreCaught() {
+        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.reached(),
+            answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+    }
+
+    @Test
+    void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
+        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.reached()),
+            answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+    }
+
+    private void assertIsCaught(UnaryOperator<VoterAnswer> mistake) {
+        for (long seed = 1; seed <= 300 && faults.isEmpty(); seed++) {
+            SimulatedCapture.eachWithResizing(seed, 1, (capture, cluster) -> check(capture, cluster, mistake));
+        }
+        assertFalse(faults.isEmpty());
+    }
+
+    private void check(SimulatedCapture capture, CaptureHistory cluster, UnaryOperator<VoterAnswer> mistake) {
+        count("captures");
+        capture.happened().keySet().stream().filter(what -> what.startsWith("static") || what.startsWith("upgrades"))
+            .forEach(what -> count("captures with " + what));
+        cluster.main().filter(main -> main.held().startOffset() > 0).ifPresent(main -> count("captures that begin late"));
+        Set<String> excuses = new TreeSet<>();
+        List<String> wrong = new ArrayList<>();
+        for (Branch branch : cluster.branches()) {
+            Watermarks watermarks = new Watermarks(cluster, branch);
+            NavigableMap<Long, VoterAnswer> rows = watermarks.answers();
+            for (long h = branch.forkOffset().orElse(0) + 1; h <= watermarks.last(); h++) {
+                VoterAnswer answer = rows.floorEntry(h).getValue();
+                if (!watermarks.at(h).equals(Optional.of(answer))) {
+                    wrong.add("the row of " + h + " is not the answer for it");
+                }
+                Asked asked = new Asked(capture, cluster, h, mistake.apply(answer));
+                Stream.of(voters(asked), reach(asked), leader(asked)).flatMap(Optional::stream).forEach(fault ->
+                    fault.excuse().ifPresentOrElse(excuses::add, () -> wrong.add(fault.what() + " at " + asked.highWatermark())));
+            }
+        }
+        excuses.forEach(excuse -> count("captures with a false answer, because " + excuse));
+        wrong.stream().findFirst().ifPresent(first -> faults.add(first + ": " + capture + "\n"));
+    }
+
+    private record Asked(SimulatedCapture capture, CaptureHistory cluster, long highWatermark, VoterAnswer answer) {
+        /** Of the record below the high watermark; -1 if no copy holds it. */
+        int epoch() {
+            return answer.branch().held().epochAt(highWatermark - 1).orElse(-1);
+        }
+    }
+
+    /** @param excuse an assumption that the product states, and that this history broke */
+    private record Fault(String what, Optional<String> excuse) {
+    }
+
+    private Optional<Fault> voters(Asked asked) {
+        VoterAnswer answer = asked.answer();
+        long offset = asked.highWatermark() - 1;
+        boolean committed = asked.epoch() < 0 && answer.reached() == Status.PROVEN;
+        Optional<List<Integer>> truth = asked.capture().votersOf(offset,
+            committed ? asked.capture().committedEpoch(offset) : asked.epoch());
+        if (answer.ids().isEmpty()) {
+            count("unknown voters");
+        }
+        if (answer.ids().isEmpty() || truth.isEmpty() || truth.equals(answer.ids())) {
+            return Optional.empty();
+        }
+        Optional<String> excuse = Optional.empty();
+        if (answer.assumed()) {
+            excuse = Optional.of("the static voters were changed after an election that no copy holds");
+        } else if (asked.capture().isMiswritten() && answer.span().assumptions().contains(Assumption.LATEST_VOTERS)) {
+            excuse = Optional.of("a node wrote older voters into its checkpoint");
+        }
+        return Optional.of(new Fault("voters " + answer.ids().get() + ", not " + truth.get(), excuse));
+    }
+
+    /** Above what a leader exposed, PROVEN only says that the record can no longer be lost. */
+    private Optional<Fault> reach(Asked asked) {
+        VoterAnswer answer = asked.answer();
+        SimulatedCapture capture = asked.capture();
+        long offset = asked.highWatermark() - 1;
+        count("answers " + answer.reached());
+        if (answer.disputed()) {
+            count("answers in a split");
+        }
+        boolean reached = capture.wasReached(offset, asked.epoch());
+        boolean durable = offset >= answer.branch().exposedEnd() && capture.committedEpoch(offset) < 0;
+        boolean wrong = switch (answer.reached()) {
+            case PROVEN -> asked.epoch() >= 0 && !reached && !durable;
+            case LOST -> reached;
+            case UNPROVEN -> false;
+        };
+        if (!wrong && (!answer.disputed() || !capture.hasOneHistory())) {
+            return Optional.empty();
+        }
+        Optional<String> excuse = Optional.empty();
+        if (answer.reached() == Status.LOST && !capture.hasOneHistory()) {
+            excuse = Optional.of("the quorum split, and the copies do not show it");
+        } else if (capture.breaksAssumption(asked.cluster())) {
+            excuse = Optional.of("the history broke an assumption of a proof");
+        }
+        return Optional.of(new Fault(wrong ? answer.reached().name() : "a split", excuse));
+    }
+
+    private Optional<Fault> leader(Asked asked) {
+        VoterAnswer answer = asked.answer();
+        long h = asked.highWatermark();
+        Optional<List<Integer>> appended = answer.appended(h);
+        appended.ifPresent(ids -> count("changes in progress"));
+        answer.actedOn().ifPresent(ids -> count("answers of a leader that missed voters"));
+        if (appended.isPresent() && !appended.equals(asked.capture().votersOf(answer.lastAppended(h), asked.epoch()))) {
+            return Optional.of(new Fault("appended voters " + appended.get(), Optional.empty()));
+        }
+        return answer.actedOn().filter(ids -> !ids.equals(asked.capture().electorate(asked.epoch())))
+            .map(ids -> new Fault("elected by " + ids, Optional.empty()));
+    }
+
+    private void count(String what) {
+        counts.merge(what, 1L, Long::sum);
+    }
+}
