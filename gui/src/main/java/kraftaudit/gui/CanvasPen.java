@@ -114,6 +114,9 @@ final class CanvasPen implements Pen {
         Paint stroke = strokes.get(look);
         // Narrow trouble has no room for words, and needs the strong colour more.
         Paint fill = width < NARROW && TROUBLE.contains(look) ? stroke : fills.get(look);
+        if (look == Look.VOTERS) {
+            fill = color(palette.fill(look, item));
+        }
         gc.setFill(fill);
         switch (look.form()) {
             case BAR -> bar(x, y, width, height, fill, stroke);

@@ -54,13 +54,16 @@ final class Icons {
 
     /** A look as the timeline draws it. */
     static Node sign(Look look, Palette palette) {
+        return sign(look, palette, new Item(kraftaudit.audit.timeline.Kind.NOTE, -1, -1, -1, -1, java.util.Optional.empty(), "",
+            kraftaudit.audit.Locator.offset("", -1)));
+    }
+
+    static Node sign(Look look, Palette palette, Item item) {
         Canvas canvas = new Canvas(SIZE, SIZE);
-        Item none = new Item(kraftaudit.audit.timeline.Kind.NOTE, -1, -1, -1, -1, java.util.Optional.empty(), "",
-            kraftaudit.audit.Locator.offset("", -1));
         double inset = look.form().isMark() ? 2 : 1;
         new CanvasPen(canvas.getGraphicsContext2D(), palette)
             .shape(inset, inset + (look.form().isMark() ? 0 : 1), SIZE - 2 * inset,
-            SIZE - 2 * inset - (look.form().isMark() ? 0 : 2), look, none, 1);
+            SIZE - 2 * inset - (look.form().isMark() ? 0 : 2), look, item, 1);
         return canvas;
     }
 }

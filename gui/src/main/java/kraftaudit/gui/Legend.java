@@ -5,17 +5,20 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
+import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
+import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.health.Incident;
@@ -30,6 +33,7 @@ final class Legend extends FlowPane {
         Look.LEADERLESS, "offline or emergency"));
     /** More items of one lane show no new sign. */
     private static final int ENOUGH = 10_000;
+    private static final int SETS = 6;
 
     private final ClusterViewModel model;
     private final Map<Lane, Set<Look>> byLane = new WeakHashMap<>();
@@ -64,18 +68,18 @@ final class Legend extends FlowPane {
         return item.kind() == Kind.UNDER_MIN_ISR ? Look.FENCED : Look.of(item, 0);
     }
 
-    private static Set<Look> looks(Lane lane) {
+    private Set<Look> looks(Lane lane) {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         // Every log begins with two records under the voters of the zero checkpoint, too narrow to see.
         lane.items().stream().limit(ENOUGH).filter(item -> !item.fact().fromZeroCheckpoint())
-            .map(item -> look(lane, item)).forEach(looks::add);
+            .map(item -> model.planned().test(item) ? Look.STARTING_OR_STOPPING : look(lane, item)).forEach(looks::add);
         return looks;
     }
 
     private void fill() {
         Set<Look> looks = EnumSet.noneOf(Look.class);
         model.layout().get().lines().stream().flatMap(line -> line.row().stream()).flatMap(row -> row.lanes().stream())
-            .forEach(lane -> looks.addAll(byLane.computeIfAbsent(lane, Legend::looks)));
+            .forEach(lane -> looks.addAll(byLane.computeIfAbsent(lane, this::looks)));
         if (model.whole().lanes().stream().filter(lane -> lane.group() == Group.QUORUM).flatMap(lane -> lane.items().stream())
             .anyMatch(item -> item.kind() == Kind.UNPROVEN)) {
             // These dots cover every lane, and one sign for what is not proven is enough.
@@ -83,10 +87,20 @@ final class Legend extends FlowPane {
             looks.remove(Look.PENDING);
         }
         getChildren().clear();
+        sets().forEach(set -> add(Icons.sign(Look.VOTERS, palette, set), set.label().replaceFirst("}.*", "}")));
         incidents.stream().map(Overlay::look).distinct().sorted()
             .forEach(look -> add(Icons.band(look, palette), look == Look.LEADERLESS ? "incident with outage or loss" : "incident"));
         STRONG.keySet().stream().filter(looks::contains).forEach(look -> add(Icons.sign(look, palette), STRONG.get(look)));
         looks.stream().filter(SILENT::contains).forEach(look -> add(Icons.sign(look, palette), TimelineSvg.words(look)));
+    }
+
+    /** The latest sets of voters, if there are several. Their bars can be too narrow for a label. */
+    private List<Item> sets() {
+        Map<Integer, Item> sets = new TreeMap<>();
+        model.whole().lanes().stream().filter(lane -> lane.subject().is(Subject.Type.VOTER_SETS))
+            .flatMap(lane -> lane.items().stream()).filter(item -> Look.of(item, 0) == Look.VOTERS)
+            .forEach(item -> sets.put(item.fact() instanceof Fact.Voters voters ? voters.number() : -1, item));
+        return sets.size() < 2 ? List.of() : sets.values().stream().skip(Math.max(0, sets.size() - SETS)).toList();
     }
 
     private void add(Node picture, String meaning) {

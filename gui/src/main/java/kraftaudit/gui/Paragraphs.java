@@ -77,7 +77,8 @@ final class Paragraphs extends VBox {
         }
     }
 
-    private static Label whole(String words, String style) {
+    /** Text as it is, for what users wrote. */
+    static Label whole(String words, String style) {
         Label label = FactGrid.text(words, style);
         label.setMinHeight(USE_PREF_SIZE);
         return label;

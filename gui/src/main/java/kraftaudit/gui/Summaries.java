@@ -234,7 +234,7 @@ final class Summaries {
     }
 
     private void change(Paragraphs out, ChangeEntry change) {
-        out.text(change.words(), "strong");
+        out.add(Paragraphs.whole(change.words(), "strong"));
         out.fact("Time", TimeWords.second(change.at().timestamp()));
         out.fact("Commit status", EntryWords.word(change.status()));
         if (change.at().checkpoint()) {

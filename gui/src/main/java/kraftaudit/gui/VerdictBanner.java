@@ -10,6 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.Answer;
@@ -52,14 +53,13 @@ final class VerdictBanner extends VBox {
         Stream<String> examined = Sources.rows(answers.triage().examined().stream()
             .filter(one -> one.clusterId().equals(cluster.clusterId())).toList()).stream()
             .map(row -> row.get(0) + ": " + row.get(1) + ".");
-        Label rest = FactGrid.text(examined.collect(Collectors.joining(" ")), "plain");
-        rest.setMinHeight(USE_PREF_SIZE);
+        Region rest = Paragraphs.coded(examined.collect(Collectors.joining(" ")), "plain");
         facts.getChildren().add(more(rest));
         getChildren().addAll(headline, rest, facts);
     }
 
     private static Label headline(String sentence) {
-        Label headline = new Label(CanvasPen.printable(sentence));
+        Label headline = new Label(CanvasPen.printable(FactGrid.unmarked(sentence)));
         headline.setWrapText(true);
         headline.getStyleClass().add("headline");
         headline.setMinSize(0, USE_PREF_SIZE);
@@ -67,7 +67,7 @@ final class VerdictBanner extends VBox {
     }
 
     /** A link that shows or hides the other sentences. */
-    private static Hyperlink more(Label rest) {
+    private static Hyperlink more(Region rest) {
         rest.setVisible(false);
         rest.managedProperty().bind(rest.visibleProperty());
         Hyperlink more = new Hyperlink("More");
@@ -108,7 +108,7 @@ final class VerdictBanner extends VBox {
         Label words = new Label(CanvasPen.printable(answer));
         words.getStyleClass().add("answer");
         HBox both = new HBox(7, name, words);
-        Tooltip.install(both, new Tooltip(CanvasPen.printable(reason)));
+        Tooltip.install(both, new Tooltip(CanvasPen.printable(FactGrid.unmarked(reason))));
         return both;
     }
 

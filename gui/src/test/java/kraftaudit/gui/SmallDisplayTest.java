@@ -18,6 +18,8 @@ import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Layout;
+import kraftaudit.audit.timeline.Look;
+import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.words.TimeWords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -63,6 +65,17 @@ class SmallDisplayTest {
         opened.run(opened.window().sheets()::close);
         opened.open("lost-voter-change");
         assertFalse(auditedAsStopped(), "what is known about one capture says nothing about the next");
+    }
+
+    /** The sample adds controllers 2 and 3, and removes 3 again. */
+    @Test
+    void eachSetOfVotersHasItsColour() {
+        opened.open("reconfiguration");
+        List<Item> sets = opened.lane("voters").items().stream().filter(item -> Look.of(item, 0) == Look.VOTERS).toList();
+        for (Palette palette : Palette.values()) {
+            List<String> colours = sets.stream().map(set -> palette.fill(Look.VOTERS, set)).toList();
+            assertEquals(List.of(0, 1, 2, 1), colours.stream().map(colours::indexOf).toList());
+        }
     }
 
     @Test

@@ -48,6 +48,6 @@ final class IncidentsHtml {
                 StatedCause.facts(incident, NAMED).stream()).toList());
             page.close("article");
         }
-        overview.routine().ifPresent(routine -> page.element("p", "Routine: " + routine + "."));
+        overview.routine().ifPresent(routine -> page.element("p", "Routine: " + routine + (routine.endsWith(".") ? "" : ".")));
     }
 }

@@ -1,5 +1,7 @@
 package kraftaudit.audit.timeline;
 
+import java.util.List;
+
 /**
  * Colours, as {@code #rrggbb}: pale for what is as it should be or what somebody planned, one orange for trouble, red for
  * what was lost. Shapes and words always say the same as the colours.
@@ -7,6 +9,12 @@ package kraftaudit.audit.timeline;
 public enum Palette {
     LIGHT("#ffffff", "#1f2328", "#434b54", "#8b949e", "#eef1f4", "#d5dbe1"),
     DARK("#0d1117", "#e6edf3", "#bcc5cd", "#79828c", "#1b2128", "#39424c");
+
+    /** For sets of voters, in turn. None is red or orange. */
+    private static final List<String> PALE = List.of("#c5ddf5", "#c3e8c9", "#dfd0f7", "#f0e9ae", "#b3e8e8", "#f3cdea", "#c9cdf9",
+        "#d9ecac");
+    private static final List<String> DEEP = List.of("#1f4e7c", "#1f5c33", "#553a8a", "#5e5612", "#135e62", "#71306a", "#383f96",
+        "#44601a");
 
     private final String background;
     private final String text;
@@ -57,6 +65,14 @@ public enum Palette {
     /** Colour of the inside of a shape. */
     public String fill(Look look) {
         return this == LIGHT ? look.fill : look.darkFill;
+    }
+
+    /** The same for an item: each set of voters has a colour of its own. */
+    public String fill(Look look, Item item) {
+        if (look == Look.VOTERS && item.fact() instanceof Fact.Voters voters && voters.number() >= 0) {
+            return (this == LIGHT ? PALE : DEEP).get(voters.number() % PALE.size());
+        }
+        return fill(look);
     }
 
     /** Colour of the outline of a shape. */

@@ -40,7 +40,7 @@ final class SvgPen implements Pen {
 
     @Override
     public void shape(double x, double y, double width, double height, Look look, Item item, int count) {
-        String fill = look.isDotted() ? "url(#" + id(look) + ")" : palette.fill(look);
+        String fill = look.isDotted() ? "url(#" + id(look) + ")" : palette.fill(look, item);
         String paint = " fill=\"" + fill + "\" stroke=\""
             + (look.form() == Look.Form.THIN ? "none" : palette.stroke(look)) + "\"";
         double right = x + width;
