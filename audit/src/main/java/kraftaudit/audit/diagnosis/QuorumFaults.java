@@ -293,8 +293,8 @@ final class QuorumFaults {
                     + "cluster.id= with the id that the metadata log has recorded. Do not format the directory.")
                     .tool("state", "--kind cluster"));
             case "I05" -> scene.cluster().filter(report -> report.cluster().recordsClusterId()).isEmpty() ? null
-                : new Fault("The files of " + scene.nodeName() + " do not include meta.properties.", "KIP-1262 lets a broker or "
-                    + "an observer start without that file. But this may be the log of a voter, which does not start without it.",
+                : new Fault("The files of " + scene.nodeName() + " do not include meta.properties.",
+                    "The file was left out of the copy, or the node has lost it.",
                     Action.of(Type.FOLLOW_UP, "Copy meta.properties too. If the node has lost it, restore it from a backup."));
             case "M16" -> new Fault("The nodes were formatted with different cluster ids, so they refuse each other.",
                 "The id of " + scene.nodeName() + " differs from that of other nodes. Its volume is from another cluster, or "

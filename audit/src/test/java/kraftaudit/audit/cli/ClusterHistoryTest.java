@@ -49,7 +49,7 @@ class ClusterHistoryTest {
         elections                | changes --at 201 | 0 | got the unclean leader 3 | again
         settings-and-acls        | changes --outages | 0 | 1 is assumed | fewer replicas in sync
         settings-and-acls        | changes --kind config --name orders | 0 | log.retention.ms set to 60000 | reporter
-        cluster-id-not-persisted | audit | 0 | with a note, M15 | FAILS
+        cluster-id-not-persisted | audit | 1 | has no cluster.id | recover
         deleted-segments         | audit | 0 | UNCERTAIN The audit needs files from a majority | iolation
         migrated-quota           | audit | 0 | Migration dual write | C11
         foreign-record-at-key-30 | audit | 0 | F08 | F07

@@ -121,5 +121,14 @@ class WatermarkCasesTest {
         Samples.copy(sample, folder.resolve("node1"));
         assertEquals(List.of("I05 NOTE"), findings(folder));
         assertEquals(List.of("MATCHES PASS"), cells(folder, 20, "cluster_id_check result"));
+        Files.createFile(Files.createDirectory(folder.resolve("unnamed/orders-0")).resolve("00000000000000000000.log"));
+        Files.writeString(folder.resolve("unnamed/recovery-point-offset-checkpoint"), "0\n0\n");
+        for (String roles : List.of("broker", "broker,controller")) {
+            Files.writeString(folder.resolve("unnamed/server.properties"), "node.id=2\nprocess.roles=" + roles + "\n");
+            try (KraftAudit audit = KraftAudit.read(folder)) {
+                assertEquals(roles.contains("controller"),
+                    audit.audit().findings().stream().anyMatch(found -> found.ruleId().equals("N01")), roles);
+            }
+        }
     }
 }
