@@ -76,8 +76,8 @@ class IncidentTest {
         assertEquals("21 partitions without a leader", besideTheAxis("partitions without leader"));
         assertEquals("shut down", besideTheAxis("broker 11"));
         assertEquals("epoch 4 · leader 3", besideTheAxis("epochs"), "its only record is the last one of the log");
-        assertTrue(opened.words("drawer").startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (if it was reached)"),
-            opened.words("drawer"));
+        assertTrue(opened.words("drawer")
+            .startsWith("High watermark 480, 09:12:33Z\nCommitted voters\n1, 2, 3 (if it was reached)"), opened.words("drawer"));
         assertTrue(opened.state().contains("Not serving\nbrokers 11, 12 and 13\n11 and 12 shut down, 13 fenced\n"),
             opened.state());
         assertTrue(opened.state().contains("21 partitions\norders, payments and 3 more topics\n"), opened.state());

@@ -9,20 +9,37 @@ import kraftaudit.audit.English;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.Cause;
 
 /**
  * What became of the last change of the voters on any branch.
  *
  * @param answer what it changes, such as {@code adds 4}
- * @param change the change; empty if the voters never changed
+ * @param change the change; empty if no record changed the voters
  */
 public record LastChange(String answer, Optional<Transition> change, String reason) implements Answer {
     public static LastChange of(CaptureHistory history) {
         Optional<Transition> last = Transitions.of(history).stream().filter(t -> !what(t).isEmpty())
             .max(Comparator.comparingInt((Transition t) -> t.appended().epoch()).thenComparingLong(Transition::offset));
         return last.map(change -> new LastChange(what(change), last, reason(change)))
-            .orElse(new LastChange("none", last, "no change of the voters is in these copies"));
+            .orElseGet(() -> ofSettings(history));
+    }
+
+    /** The voters of a static quorum change without a record of their own. */
+    private static LastChange ofSettings(CaptureHistory history) {
+        List<VoterSpan> spans = history.main().stream().flatMap(main -> main.spans().stream())
+            .filter(span -> span.source() == VoterSource.STATIC && span.voters().isPresent()).toList();
+        for (int i = spans.size() - 1; i > 0; i--) {
+            VoterDifference difference = VoterDifference.between(spans.get(i - 1).voters().orElseThrow(),
+                spans.get(i).voters().orElseThrow());
+            if (!difference.isEmpty()) {
+                return new LastChange(difference.text(), Optional.empty(),
+                    "controller.quorum.voters was changed before offset " + (spans.get(i).from() - 1));
+            }
+        }
+        return new LastChange("none", Optional.empty(), "no change of the voters is in these copies");
     }
 
     private static String reason(Transition change) {

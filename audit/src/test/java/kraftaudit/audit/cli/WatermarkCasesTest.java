@@ -49,6 +49,9 @@ class WatermarkCasesTest {
     @Test
     void aChangedListIsOnlyANote() throws Exception {
         assertEquals(List.of("E08 NOTE", "H07 NOTE"), findings(Samples.folder("static-resized")));
+        try (KraftAudit audit = KraftAudit.read(Samples.folder("static-resized"))) {
+            assertEquals("removes 3", audit.answers().clusters().get(0).lastChange().answer());
+        }
     }
 
     @Test
