@@ -52,7 +52,7 @@ module kraftaudit.audit {
     opens kraftaudit.audit.evidence to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.voters to com.fasterxml.jackson.databind;
     opens kraftaudit.audit.files to com.fasterxml.jackson.databind;
-    opens kraftaudit.audit.cli to info.picocli;
+    opens kraftaudit.audit.cli to info.picocli, com.fasterxml.jackson.databind;
     opens kraftaudit.audit.typed to info.picocli;
 
     uses kraftaudit.audit.cli.Window;

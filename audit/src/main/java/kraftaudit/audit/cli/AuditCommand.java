@@ -126,7 +126,7 @@ final class AuditCommand extends CaptureCommand {
     @Override
     public Map<String, Class<?>> documents() {
         return Map.of("audit", Documents.AuditDocument.class, "captures", CapturesReport.CapturesDocument.class,
-            "manifest", Manifest.class);
+            "manifest", Manifest.class, "settings", SettingsDocument.class);
     }
 
     @Override
@@ -288,7 +288,7 @@ final class AuditCommand extends CaptureCommand {
         }
     }
 
-    /** Only the text has a form for text logs and settings alone. */
+    /** Text logs alone have only the text, and settings alone also JSON. */
     @Override
     Capture find(Archives archives) throws WrongUsage, ArchiveRefused, NothingFound {
         if (format == Format.TEXT) {
@@ -301,16 +301,24 @@ final class AuditCommand extends CaptureCommand {
             if (rest.others().stream().noneMatch(file -> file.kind() == FileKind.SERVER_SETTINGS)) {
                 throw noDirectory;
             }
+            if (format == Format.JSON) {
+                return rest;
+            }
             throw new NothingFound(input().paths().stream().map(path -> path + ": no log directory in it, and the answer for "
-                + "settings alone exists only as text; leave out --format").toList());
+                + "settings alone exists only as text and JSON").toList());
         }
     }
 
     @Override
     int answer(CaptureInput capture) throws WrongUsage, IOException {
         if (capture.capture().directories().isEmpty()) {
-            print(WithoutDirectories.text(capture, upgrade.flatMap(Release::parse), period, details, output().style()));
-            return ExitCode.INPUT;
+            SettingsAlone alone = SettingsAlone.of(capture, upgrade.flatMap(Release::parse));
+            print(format == Format.JSON ? Json.write(alone.document())
+                : WithoutDirectories.text(capture, alone, period, details, output().style()));
+            if (alone.nodes().isEmpty() || !spec().commandLine().getParseResult().hasMatchedOption("--fail-on")) {
+                return ExitCode.INPUT;
+            }
+            return alone.worst().filter(failOn::failsOn).isPresent() ? ExitCode.FINDINGS : ExitCode.NOTHING;
         }
         AuditReport report = Rules.check(capture);
         print(switch (format) {

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
     footer = {"", "Examples:", "  kraft-audit schema audit", "  kraft-audit schema manifest > manifest.schema.json"})
 final class SchemaCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", completionCandidates = Candidates.Documents.class,
-        description = "${COMPLETION-CANDIDATES}; captures is for audit --each, outages for changes --outages, quorum for "
-            + "voters --table, manifest and recovery for the manifest.json of audit and recover")
+        description = "${COMPLETION-CANDIDATES}; captures is for audit --each, settings for audit of settings alone, outages "
+            + "for changes --outages, quorum for voters --table, manifest and recovery for the manifest.json of audit and recover")
     private String name;
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;

@@ -66,7 +66,8 @@ public final class UnusedSettings {
         notOwn = analysis.settingsOfOthers();
         seen = use.files().stream().filter(UnusedSettings::maySetSomething).toList();
         readings = IdentityFiles.settingsOfNodes(seen.stream().filter(file -> !file.onlyLooksLikeSettings())
-            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList());
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS || file.kind() == FileKind.FOREIGN).toList(),
+            use.files());
         inUse = Stream.concat(Stream.of(analysis), analysis.neighbours().stream())
             .flatMap(cluster -> cluster.settings().values().stream()).toList();
         examined = readings.stream().filter(this::isUsed).flatMap(file -> file.value().stream()).map(ServerSettings::values)
@@ -79,11 +80,14 @@ public final class UnusedSettings {
             .filter(name -> !name.isEmpty()).map(name -> " (" + name + ")").orElse("");
     }
 
-    /** The files that only look like settings, without those that say nothing but what the readings say. */
+    /** The files that only look like settings, without those that a container gets or that add nothing. */
     public static List<CapturedFile> lookalikes(List<CapturedFile> files, List<FileReading<ServerSettings>> readings) {
-        return files.stream().filter(CapturedFile::onlyLooksLikeSettings).filter(file -> IdentityFiles.settings(file).value()
-            .filter(own -> readings.stream().flatMap(other -> other.value().stream()).anyMatch(other -> agree(own, other)))
-            .isEmpty()).toList();
+        List<ServerSettings> read = readings.stream().flatMap(reading -> reading.value().stream()).toList();
+        Set<String> used = read.stream().flatMap(settings -> settings.launch().stream())
+            .flatMap(launch -> launch.files().stream()).collect(Collectors.toSet());
+        return files.stream().filter(file -> file.onlyLooksLikeSettings() && !used.contains(file.name()))
+            .filter(file -> IdentityFiles.settings(file).value()
+                .filter(own -> read.stream().anyMatch(other -> agree(own, other))).isEmpty()).toList();
     }
 
     /** A file as a node got it agrees with the template that it was made from. */

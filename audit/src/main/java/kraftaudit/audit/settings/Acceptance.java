@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.Launch;
 
 /**
@@ -70,7 +72,23 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
             stops.addAll(run(values, SiteChecks.ALL));
         }
         return new Acceptance(stops.stream().flatMap(stop -> stop.refusal.stream()).toList(),
-            stops.stream().flatMap(stop -> stop.doubt.stream()).toList());
+            stops.stream().flatMap(stop -> stop.doubt.stream()).toList())
+            .with(values.settings().launch().map(Launch::caveats).orElse(Caveats.NONE));
+    }
+
+    /** A caveat names the cause of which the unknown values are the effect. */
+    private Acceptance with(Caveats caveats) {
+        List<Doubt> all = new ArrayList<>();
+        if (caveats.mayBeRewritten()) {
+            refusals.forEach(refusal -> all.add(new Doubt(Doubt.Kind.UNREAD, "whether its own script corrects that "
+                + refusal.what())));
+        }
+        caveats.gaps().forEach(gap -> all.add(new Doubt(Doubt.Kind.UNREAD, gap)));
+        if (!caveats.unset().isEmpty()) {
+            all.add(new Doubt(Doubt.Kind.UNSET, English.and(caveats.unset())));
+        }
+        doubts.stream().filter(doubt -> doubt.kind() != Doubt.Kind.LEFT_OUT || caveats.gaps().isEmpty()).forEach(all::add);
+        return new Acceptance(caveats.mayBeRewritten() ? List.of() : refusals, all);
     }
 
     private static Stop of(Launch.Obstacle obstacle) {

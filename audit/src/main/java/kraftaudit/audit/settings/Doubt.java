@@ -12,6 +12,12 @@ public record Doubt(Kind kind, String key) {
         SCRIPT,
         /** It has no roles, and is not a KRaft node. */
         ZOOKEEPER,
+        /** Something that can change its settings was not read or not understood. The key names it. */
+        UNREAD,
+        /** Compose takes these variables from the shell if they are set there. */
+        UNSET,
+        /** Kafka 3.9.0 advertises a controller's listener as it is bound, and then refuses 0.0.0.0. */
+        WILDCARD,
         /** Some of the releases that the node may run refuse the value. */
         RELEASE,
         /** A config provider or a template fills the value in. */
@@ -29,13 +35,18 @@ public record Doubt(Kind kind, String key) {
     /** What was not examined, as a noun phrase. */
     public String words() {
         return switch (kind) {
-            case SCRIPT -> "whether its image accepts " + key + " as it is (Confluent's image, for example, refuses to start)";
+            case SCRIPT -> "whether its image accepts " + key + " as it is (some tags of Apache's and Confluent's images "
+                + "refuse to start)";
             case ZOOKEEPER -> "most settings of nodes that run with ZooKeeper";
+            case UNREAD -> key;
+            case UNSET -> "what the shell sets for " + key + " (assumed to be unset)";
+            case WILDCARD -> "whether it runs Kafka 3.9.0, which refuses the controller's listener on 0.0.0.0 unless "
+                + "advertised.listeners has that listener too";
             case RELEASE -> "whether its release accepts " + key;
-            case PROVIDER -> "the values that a provider or a template fills in";
+            case PROVIDER -> "values that are only decided when the node starts";
             case CLASS -> "whether the class in " + key + " is installed";
             case NOT_CHECKED -> "the value of " + key;
-            case LEFT_OUT -> "settings that were left out of the collected files";
+            case LEFT_OUT -> "settings that these files do not show";
             case ENCODING -> "whether the file has the same encoding on the node, where Kafka would misread it";
         };
     }

@@ -15,11 +15,13 @@ import java.util.Map;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
+import kraftaudit.reader.settings.Launch;
 
 /** What KafkaConfig demands of the listeners of a node. One mistake often breaks several of these, so the first one counts. */
 final class ListenerChecks {
     static final List<Check> ALL = List.of(ListenerChecks::ports, ListenerChecks::ofControllers, ListenerChecks::advertised,
-        ListenerChecks::betweenBrokers, ListenerChecks::protocols, ListenerChecks::earlyStart, ListenerChecks::mechanism);
+        ListenerChecks::betweenBrokers, ListenerChecks::protocols, ListenerChecks::earlyStart, ListenerChecks::mechanism,
+        ListenerChecks::derived);
 
     private static final String IPV4 = "([0-9]{1,3}\\.){3}[0-9]{1,3}";
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
@@ -91,6 +93,23 @@ final class ListenerChecks {
             for (Listener listener : ofBroker) {
                 require(bound.contains(listener.name()), ADVERTISED,
                     "it advertises " + Values.shown(listener.toString()) + ", but has no listener of that name");
+            }
+        }
+    }
+
+    /** Only 3.9.0 refuses what it derives for a controller's listener that is not advertised. */
+    private static void derived(Values values) throws Stop {
+        String release = values.settings().launch().flatMap(Launch::release).orElse("");
+        if (!values.isRelease(Behaviour.HAS_DYNAMIC_QUORUM.first()) || release.matches("3\\.9\\.[1-9].*")) {
+            return;
+        }
+        List<String> advertised = Listener.names(Listener.parse(values, ADVERTISED));
+        for (Listener listener : Listener.parse(values, BOUND)) {
+            if (listener.isOnAllInterfaces() && Listener.controllerNames(values).contains(listener.name())
+                && !advertised.contains(listener.name())) {
+                require(!release.equals("3.9.0"), ADVERTISED, "Kafka 3.9.0 advertises " + Values.shown(listener.toString())
+                    + ", which nobody can connect to, unless " + ADVERTISED + " has that listener too");
+                throw Values.doubt(Doubt.Kind.WILDCARD, "");
             }
         }
     }

@@ -2,7 +2,9 @@ package kraftaudit.audit.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.settings.Values.Stop;
 import kraftaudit.reader.event.Endpoint;
@@ -15,6 +17,11 @@ public final class NodeSettings {
     private final Releases releases;
     private final Acceptance acceptance;
     private final List<Values> readings;
+    /** Each node is compared with every other, so these are parsed once. */
+    private final Map<String, Optional<Endpoint>> addresses = new ConcurrentHashMap<>();
+    private final Map<String, Optional<String>> protocols = new ConcurrentHashMap<>();
+    private final Optional<List<String>> advertisedNames;
+    private final List<String> directories;
 
     NodeSettings(int id, ServerSettings given, Releases releases, List<Doubt> aboutFile) {
         this.id = id;
@@ -23,6 +30,9 @@ public final class NodeSettings {
         readings = Values.of(given, releases.possible());
         Acceptance ofValues = Acceptance.of(readings);
         acceptance = new Acceptance(ofValues.refusals(), Stream.concat(ofValues.doubts().stream(), aboutFile.stream()).toList());
+        advertisedNames = agreed(values -> Optional.of(Listener.names(ListenerChecks.ofBroker(values))));
+        directories = given.directories().isEmpty() ? agreed(values -> Optional.of(values.logDirectories())).orElse(List.of())
+            : given.directories();
     }
 
     public static NodeSettings of(int id, ServerSettings given, Releases releases) {
@@ -85,18 +95,18 @@ public final class NodeSettings {
 
     /** The names of the listeners that it tells other brokers. */
     public Optional<List<String>> advertisedNames() {
-        return agreed(values -> Optional.of(Listener.names(ListenerChecks.ofBroker(values))));
+        return advertisedNames;
     }
 
     /** The address that it advertises for a listener, or else the one that it binds. The host is empty if Kafka chooses it. */
     public Optional<Endpoint> address(String listener) {
-        return agreed(values -> {
+        return addresses.computeIfAbsent(listener, any -> agreed(values -> {
             List<Listener> all = new ArrayList<>(Listener.parse(values, Listener.ADVERTISED));
             all.addAll(Listener.parse(values, Listener.BOUND));
             return all.stream().filter(one -> one.name().equals(listener)).findFirst()
                 .filter(one -> one.port() > 0 && !one.host().equals(Values.UNKNOWN_HOST))
                 .map(one -> new Endpoint(one.name(), one.host(), one.port()));
-        });
+        }));
     }
 
     /** The addresses that it binds. A port that is unknown is 0. */
@@ -107,8 +117,7 @@ public final class NodeSettings {
 
     /** Its log directories, which can be Kafka's default. */
     public List<String> directories() {
-        return given.directories().isEmpty() ? agreed(values -> Optional.of(values.logDirectories())).orElse(List.of())
-            : given.directories();
+        return directories;
     }
 
     /** The ports on which it listens as a controller; none if one of them is unknown. */
@@ -121,7 +130,8 @@ public final class NodeSettings {
 
     /** Such as {@code SASL_SSL}. */
     public Optional<String> protocol(String listener) {
-        return agreed(values -> Optional.ofNullable(Listener.protocols(values).get(listener)));
+        return protocols.computeIfAbsent(listener,
+            any -> agreed(values -> Optional.ofNullable(Listener.protocols(values).get(listener))));
     }
 
     /** The SASL mechanisms that a listener accepts. */

@@ -54,7 +54,7 @@ final class SiteChecks {
     private static void hostPorts(Values values) throws Stop {
         Optional<Integer> port = site(values).contested().stream().min(Integer::compare);
         if (port.isPresent()) {
-            throw Values.refusal(Refusal.Kind.UNUSABLE, "ports", "another service also publishes port " + port.get()
+            throw Values.refusal(Refusal.Kind.UNUSABLE, "ports", "another container also publishes port " + port.get()
                 + " of the host, and only the first to start gets it");
         }
     }

@@ -101,6 +101,10 @@ final class Values {
         return behaviour.isIn(release);
     }
 
+    boolean isRelease(String name) {
+        return release.toString().equals(name);
+    }
+
     boolean defines(String... keys) {
         return Stream.of(keys).allMatch(definitions::containsKey);
     }

@@ -55,7 +55,7 @@ final class AdvertisedAddresses {
 
     private void advertised(Endpoint address, Endpoint bound) {
         String host = address.host().toLowerCase(Locale.ROOT);
-        boolean isForBrokers = node.brokerListener().equals(Optional.of(address.name())) && peers() > 1;
+        boolean isForBrokers = node.brokerListener().equals(Optional.of(address.name())) && hasPeer();
         if (isLoopback(host) && isForBrokers) {
             container.add("N09", Effect.BROKEN, "advertises " + address
                 + " to the other brokers, where that means their own container",
@@ -71,10 +71,10 @@ final class AdvertisedAddresses {
         }
     }
 
-    /** The containers of the brokers that name the same controllers. */
-    private int peers() {
-        return container.together().stream().filter(other -> other.given().isBroker() && (other == node || sharesQuorum(other)))
-            .mapToInt(other -> launch(other).replicas()).sum();
+    /** Whether another container runs a broker that names the same controllers. */
+    private boolean hasPeer() {
+        return launch(node).replicas() > 1
+            || container.together().stream().anyMatch(other -> other != node && other.given().isBroker() && sharesQuorum(other));
     }
 
     private boolean sharesQuorum(NodeSettings other) {

@@ -137,9 +137,12 @@ final class ConnectionChecks {
 
     /** If most nodes agree with this one, the other is told to change. */
     private boolean isFaultOf(NodeSettings controller, NodeSettings node) {
+        if (controllerProtocol(controller).equals(controllerProtocol(node))) {
+            return false;
+        }
         long alike = settings.controllers().stream().filter(other -> controllerProtocol(other).equals(controllerProtocol(node)))
             .count();
-        return !controllerProtocol(controller).equals(controllerProtocol(node)) && alike * 2 > settings.controllers().size();
+        return alike * 2 > settings.controllers().size();
     }
 
     private static boolean lacks(NodeSettings node, String listener, String mechanism) {

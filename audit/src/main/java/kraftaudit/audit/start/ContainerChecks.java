@@ -8,16 +8,23 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.Site;
 
 /** Whether the settings of nodes fit the containers that run them. */
 final class ContainerChecks {
     private static final String OFFSETS_FACTOR = "offsets.topic.replication.factor";
+    /** Where people mount a volume that is meant for the data, and where one that is not. */
+    private static final Pattern FOR_DATA = Pattern.compile("(?i).*/[^/.]*(data|kafka|kraft|logs|storage)[^/.]*");
+    private static final Pattern FOR_OTHERS = Pattern.compile("(?i)/(etc|usr|var/log)/.*|/opt/.*kafka/logs"
+        + "|.*(conf|secret|cert|ssl|tls|script|plugin|jmx|backup).*");
 
     private final ContainerNode container;
     private final NodeSettings node;
@@ -27,24 +34,28 @@ final class ContainerChecks {
         node = container.node();
     }
 
-    /** Once a cluster has run, its metadata log is the better judge. */
+    /** Once a cluster has run, its metadata log is the better judge of all but the volumes. */
     static List<Problem> of(Analysis analysis) {
-        return analysis.last().offset() >= 0 ? List.of() : of(ClusterSettings.of(analysis).byId().values());
+        return of(ClusterSettings.of(analysis).byId().values(), analysis.last().offset() >= 0);
     }
 
-    static List<Problem> of(Collection<NodeSettings> nodes) {
+    static List<Problem> of(Collection<NodeSettings> nodes, boolean hasRun) {
         List<NodeSettings> containers = nodes.stream().filter(node -> !node.given().list("process.roles").isEmpty())
             .filter(node -> node.given().launch().filter(Launch::isContainer).isPresent()).toList();
         List<Problem> found = new ArrayList<>();
         for (NodeSettings node : containers) {
             if (node.acceptance().refusals().isEmpty()) {
-                found.addAll(new ContainerChecks(new ContainerNode(node, containers)).run());
+                found.addAll(new ContainerChecks(new ContainerNode(node, containers)).run(hasRun));
             }
         }
         return found;
     }
 
-    private List<Problem> run() {
+    private List<Problem> run(boolean hasRun) {
+        outsideVolume();
+        if (hasRun) {
+            return container.found();
+        }
         new VoterAddresses(container).check();
         new AdvertisedAddresses(container).check();
         certificates();
@@ -65,9 +76,30 @@ final class ContainerChecks {
         return node.directories().stream().flatMap(directory -> ContainerNode.site(node).storageOf(directory).stream()).toList();
     }
 
+    /** Without any such volume, the container is probably meant to be thrown away. */
+    private void outsideVolume() {
+        Site site = container.site();
+        List<Site.Volume> used = node.directories().stream().flatMap(directory -> site.volumeOf(directory).stream()).toList();
+        Optional<String> meant = site.volumes().stream().filter(volume -> !volume.readOnly())
+            .filter(volume -> used.contains(volume) || FOR_DATA.matcher(volume.target()).matches()
+                && !FOR_OTHERS.matcher(volume.target()).matches()).map(Site.Volume::target).findFirst();
+        for (String directory : node.directories()) {
+            if (meant.isPresent() && directory.matches("/[^$]*") && site.volumeOf(directory).isEmpty()) {
+                container.add("N01", Effect.AT_RISK, "keeps data in " + directory + ", outside its volume at " + meant.get()
+                    + ", so that data is lost when the container is made anew", "Copy any data out of the container, and "
+                    + "then put the log directory on a volume.");
+            }
+        }
+    }
+
     private void storage() {
-        container.together().stream().takeWhile(other -> other != node)
-            .filter(other -> !Collections.disjoint(storage(node), storage(other))).findFirst()
+        List<String> own = storage(node);
+        if (!own.isEmpty() && launch(node).replicas() > 1) {
+            container.add("N01", Effect.BROKEN, "runs " + launch(node).replicas() + " times with one log directory, so only one "
+                + "can start", "Give each container a volume of its own.");
+        }
+        container.together().stream().takeWhile(other -> other != node && !own.isEmpty())
+            .filter(other -> !Collections.disjoint(own, storage(other))).findFirst()
             .ifPresent(other -> container.add("N01", Effect.BROKEN, "has its log directory on the same volume as " + name(other)
                 + ", so only one of them can start", "Give each container a volume of its own."));
     }

@@ -36,7 +36,8 @@ final class ContainerNode {
         this.node = node;
         site = site(node);
         together = containers.stream()
-            .filter(other -> other == node || !site.scope().isEmpty() && site(other).scope().equals(site.scope())).toList();
+            .filter(other -> other == node || !site.scope().isEmpty() && site(other).scope().equals(site.scope())
+                && site.sharesGroupWith(site(other))).toList();
     }
 
     NodeSettings node() {

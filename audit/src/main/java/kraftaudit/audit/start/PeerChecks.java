@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
@@ -12,9 +14,11 @@ import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Launch;
+import kraftaudit.reader.settings.Site;
 
 /** Settings of a new cluster's nodes that contradict each other. Once it has run, its metadata log is the better judge. */
 final class PeerChecks {
@@ -33,6 +37,7 @@ final class PeerChecks {
         checks.sharedIds(analysis.looseSettings());
         if (checks.found.isEmpty()) {
             checks.voters();
+            checks.sharedDirectories();
             if (analysis.nodes().isEmpty()) {
                 checks.clusterIds();
             }
@@ -49,7 +54,10 @@ final class PeerChecks {
         Map<Map.Entry<String, Integer>, Integer> containers = new LinkedHashMap<>();
         for (FileReading<ServerSettings> file : files) {
             file.value().ifPresent(node -> node.nodeId().ifPresent(id -> containers.merge(Map.entry(file.file().name(), id),
-                node.launch().map(Launch::replicas).orElse(0), Integer::sum)));
+                files.stream().filter(other -> other.file().equals(file.file())).flatMap(other -> other.value().stream())
+                    .filter(other -> other.nodeId().equals(node.nodeId())).flatMap(other -> other.launch().stream())
+                    .filter(other -> other.site().sharesGroupWith(node.launch().map(Launch::site).orElse(Site.UNKNOWN)))
+                    .mapToInt(Launch::replicas).sum(), Math::max)));
         }
         containers.forEach((where, count) -> {
             if (count > 1) {
@@ -57,6 +65,36 @@ final class PeerChecks {
                     + " have the node id " + where.getValue(), "Give each container a node.id of its own.");
             }
         });
+    }
+
+    /** A container has a file system of its own, so this is only about plain files. */
+    private void sharedDirectories() {
+        Map<List<String>, List<Integer>> users = new LinkedHashMap<>();
+        for (NodeSettings node : settings.byId().values()) {
+            host(node).filter(any -> node.given().launch().isEmpty()).ifPresent(host -> node.directories().stream()
+                .filter(directory -> directory.matches("(/|[A-Za-z]:)[^$]*")).distinct()
+                .forEach(directory -> users.computeIfAbsent(List.of(host, directory), any -> new ArrayList<>()).add(node.id())));
+        }
+        users.forEach((place, ids) -> {
+            if (ids.size() > 1) {
+                add("N01", Effect.BROKEN, ids, Names.nodes("node", ids) + " run on " + place.get(0) + " with the same log "
+                    + "directory " + place.get(1) + ", so only one of them can start", "Give each node its own log.dirs.");
+            }
+        });
+    }
+
+    /** Where the other nodes reach it. A node that finds a controller on localhost runs there too. */
+    private static Optional<String> host(NodeSettings node) {
+        List<String> controllers = Stream.of(QuorumChecks.VOTERS, QuorumChecks.SERVERS)
+            .flatMap(key -> node.given().list(key).stream()).toList();
+        if (controllers.stream().anyMatch(entry -> ContainerNode.isLoopback(entry.replaceAll(".*@|:[0-9]+$", "")))) {
+            return Optional.of("localhost");
+        }
+        Optional<String> listener = node.given().isBroker() ? node.brokerListener()
+            : node.controllerListeners().stream().findFirst();
+        return controllers.stream().filter(entry -> entry.startsWith(node.id() + "@")).findFirst()
+            .map(entry -> entry.replaceAll(".*@|:[0-9]+$", "")).or(() -> listener.flatMap(node::address).map(Endpoint::host))
+            .filter(host -> host.matches("[\\w.-]+") && !host.equals("0.0.0.0") && !ContainerNode.isLoopback(host));
     }
 
     private void voters() {

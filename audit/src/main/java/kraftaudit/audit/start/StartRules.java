@@ -72,7 +72,7 @@ public final class StartRules {
     /** What the networks and volumes of containers show about the nodes in them. */
     @SuppressWarnings("exports")
     public static List<Problem> ofContainers(List<NodeSettings> nodes) {
-        return ContainerChecks.of(nodes);
+        return ContainerChecks.of(nodes, false);
     }
 
     private static ToLongFunction<Analysis> nodes(Predicate<NodeCopy> examined) {

@@ -85,6 +85,11 @@ final class VoterAddresses {
             List<Optional<String>> faults = right.stream().map(arrival -> faultOfListener(arrival, host)).toList();
             return isShared || faults.contains(Optional.empty()) ? Optional.empty() : faults.get(0);
         }
+        if (arrivals.stream().anyMatch(arrival -> container.together().stream()
+            .anyMatch(other -> other != arrival.node() && hasId(other) && other.id() == arrival.node().id()))) {
+            // Two containers have one id. That is the mistake, and it is reported.
+            return Optional.empty();
+        }
         // Compose shows all names of a container. Kubernetes can have Services in other files.
         boolean knowsItsNames = container.together().stream()
             .anyMatch(other -> id.equals(Optional.of(other.id())) && !launch(other).hosts().isEmpty());

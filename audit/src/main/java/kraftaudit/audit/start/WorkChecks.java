@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
@@ -25,6 +27,13 @@ final class WorkChecks {
     static final String RULE = "N15";
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String TIERING = "remote.log.storage.system.enable";
+    private static final Pattern TOPIC_DEFAULTS = Pattern.compile("num\\.partitions|default\\.replication\\.factor");
+    private static final Pattern READ_BY_CONTROLLERS = Pattern.compile(TOPIC_DEFAULTS + "|\\w+\\.\\w+\\.policy\\.class\\.name"
+        + "|broker\\.session\\.timeout\\.ms|(auto\\.leader\\.rebalance|unclean\\.leader\\.election|delete\\.topic)\\.enable"
+        + "|leader\\.imbalance\\.check\\.interval\\.seconds");
+    private static final Pattern READ_BY_BROKERS = Pattern.compile("auto\\.create\\.topics\\.enable|broker\\.rack"
+        + "|(offsets|transaction\\.state\\.log|log\\.retention|log\\.cleaner|group|replica)\\..*|message\\.max\\.bytes"
+        + "|log\\.segment\\.bytes|log\\.cleanup\\.policy|compression\\.type");
 
     private final Analysis analysis;
     private final ClusterSettings settings;
@@ -72,6 +81,8 @@ final class WorkChecks {
         }
         checks.heartbeats();
         checks.onBothRoles();
+        checks.onWrongRole(READ_BY_CONTROLLERS, checks.settings.controllers(), "controller");
+        checks.onWrongRole(READ_BY_BROKERS, checks.settings.brokers(), "broker");
         return checks.found;
     }
 
@@ -172,6 +183,25 @@ final class WorkChecks {
                 + "because " + interval + " is not below the controller's " + timeout + " of " + shortest,
                 "Set " + interval + " to at most half of " + shortest + ", and restart.");
         });
+    }
+
+    /** Settings that stand only on nodes whose role does not read them. */
+    private void onWrongRole(Pattern keys, List<NodeSettings> readers, String role) {
+        List<NodeSettings> others = where(List.copyOf(settings.byId().values()), node -> !readers.contains(node));
+        List<String> misplaced = others.stream().flatMap(node -> node.given().values().keySet().stream()
+            .filter(key -> keys.matcher(key).matches() && !readers.isEmpty() && node.text(key).isPresent())
+            .filter(key -> readers.get(0).text(key).filter(node.text(key).get()::equalsIgnoreCase).isEmpty())).distinct()
+            .filter(key -> readers.stream().allMatch(reader -> reader.given().leavesAtDefault(key))).sorted().toList();
+        if (misplaced.isEmpty()) {
+            return;
+        }
+        List<Integer> having = ids(where(others, node -> misplaced.stream().anyMatch(node.given()::has)));
+        String effect = misplaced.stream().anyMatch(TOPIC_DEFAULTS.asMatchPredicate())
+            ? "a topic that a client creates without its own values gets the controller's" : "only a " + role + " reads that";
+        boolean costsReplicas = misplaced.contains("default.replication.factor") && analysis.last().offset() < 0;
+        add(costsReplicas ? Effect.AT_RISK : Effect.NOTE, readers, "only " + Names.nodes("node", having)
+            + Names.verb(having.size(), "sets", "set") + " " + English.and(misplaced) + ", but " + effect,
+            "Set the same on the " + role + "s.");
     }
 
     /** The controllers store ACLs and validate topics, and the brokers apply both. */

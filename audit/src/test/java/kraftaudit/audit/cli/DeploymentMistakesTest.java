@@ -31,6 +31,7 @@ class DeploymentMistakesTest {
               KAFKA_CONTROLLER_LISTENER_NAMES: QUORUM
               KAFKA_CONTROLLER_QUORUM_VOTERS: 1@k1:9093,2@k2:9093,3@k3:9093
               KAFKA_LOG_DIRS: /data/kafka
+              SPARE: x
         """;
     private static final String COMPOSE = "services:\n" + SERVICE.replace("#", "1") + SERVICE.replace("#", "2")
         + SERVICE.replace("#", "3");
@@ -83,7 +84,10 @@ class DeploymentMistakesTest {
         "QUORUM://k3 | QUORUM://k2 | cannot bind QUORUM://k2:9093", "QUORUM://k3 | QUORUM://gone | cannot bind",
         "QUORUM://k3 | QUORUM://shop-k3-1 | " + STARTS, "QUORUM://k3 | QUORUM://localhost | bound to localhost only",
         "./data3 | ./data2/ | Node 3 has its log directory on the same volume as node 2",
-        "./data3:/data | ./data2:/backup | " + STARTS, "./data3:/data | ./data3:/data:ro | on a read-only volume",
+        "./data3:/data | ./data2:/backup | " + STARTS,
+        "./data3:/data | ./data3:/var/lib/kafka/data | Node 3 keeps data in /data/kafka, outside its volume",
+        "./data3:/data | ./keys:/etc/kafka/secrets | " + STARTS, "SPARE: x | KAFKA_METADATA_LOG_DIR: /m | keeps data in /m,",
+        "./data3:/data | ./data3:/data:ro | on a read-only volume",
         "'39094: | '29094: | also publishes port 29094", "'39094: | '7777: | is published on port 7777",
         "39094:9094 | 39094:9092 | leads to port 9092, and the listener has 9094",
         "OUT://:9094 | OUT://127.0.0.1:9094 | clients on the host cannot reach",
@@ -97,14 +101,14 @@ class DeploymentMistakesTest {
         "OUT:PLAINTEXT | OUT:SASL_PLAINTEXT\\n      KAFKA_OPTS: -Djava.security.auth.login.config=/j | " + STARTS,
         "IN:PLAINTEXT | IN:SSL | uses TLS, but it has no key store", "OUT:PLAINTEXT | OUT:SSL | nobody can connect to its TLS",
         "KAFKA_LOG_DIRS | KAFKA_CFG_LOG_DIRS | KAFKA_CFG_LOG_DIRS has no effect. Did you mean KAFKA_LOG_DIRS?",
-        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_NUM_PARTITION: 3 | Did you mean KAFKA_NUM_PARTITIONS?",
-        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_MIN_INSYNC_REPLICAS: 4 | min.insync.replicas asks for more brokers",
-        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m | -Xms in KAFKA_HEAP_OPTS is larger than -Xmx",
-        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_HEAP_OPTS: -Xmx1m -Xms1024M -Xmx1g | " + STARTS,
-        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m\\n      KAFKA_OPTS: -Xmx2g | " + STARTS,
-        "KAFKA_LOG_DIRS: /data/kafka | KAFKA_JMX_PORT: 9093 | QUORUM cannot bind port 9093, because that is also its JMX port",
-        "KAFKA_LOG_DIRS: /data/kafka | JMX_PORT: 9092 | also its JMX port",
-        "KAFKA_LOG_DIRS: /data/kafka | JMX_PORT: 9092\\n      KAFKA_JMX_PORT: 9101 | " + STARTS,
+        "SPARE: x | KAFKA_NUM_PARTITION: 3 | Did you mean KAFKA_NUM_PARTITIONS?",
+        "SPARE: x | KAFKA_MIN_INSYNC_REPLICAS: 4 | min.insync.replicas asks for more brokers",
+        "SPARE: x | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m | -Xms in KAFKA_HEAP_OPTS is larger than -Xmx",
+        "SPARE: x | KAFKA_HEAP_OPTS: -Xmx1m -Xms1024M -Xmx1g | " + STARTS,
+        "SPARE: x | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m\\n      KAFKA_OPTS: -Xmx2g | " + STARTS,
+        "SPARE: x | KAFKA_JMX_PORT: 9093 | QUORUM cannot bind port 9093, because that is also its JMX port",
+        "SPARE: x | JMX_PORT: 9092 | also its JMX port",
+        "SPARE: x | JMX_PORT: 9092\\n      KAFKA_JMX_PORT: 9101 | " + STARTS,
         "VOTERS: 1@k1:9093,2@k2:9093,3@ | BOOTSTRAP_SERVERS: k1:9093, | KAFKA_CONTROLLER_QUORUM_VOTERS is not set",
         "KAFKA_PROCESS_ROLES: broker,controller | KAFKA_ZOOKEEPER_CONNECT: z:2181 | process.roles is not set"})
     void inCompose(String sound, String changed, String words) throws IOException {
@@ -150,13 +154,6 @@ class DeploymentMistakesTest {
         String said = said(MANIFESTS.replace("        env:", "        readinessProbe: {tcpSocket: {port: 9092}}\n        env:")
             .replace("replicas: 2", "replicas: 1").replaceAll("'0@.*'", "'0@" + host + ":9093'"));
         assertEquals(waits, said.contains("publishNotReadyAddresses"), said);
-    }
-
-    @Test
-    void settingsAloneHaveNoJson() throws IOException {
-        Ran ran = Ran.run("audit", "--format", "json", Files.writeString(folder.resolve("compose.yaml"), COMPOSE).toString());
-        assertEquals(ExitCode.INPUT, ran.code());
-        assertTrue(ran.err().replaceAll("\\s+", " ").contains("settings alone exists only as text"), ran.err());
     }
 
     /** StorageTool of 3.6 calls Uuid.fromString, and that of 3.7 takes the text as it is. */

@@ -99,6 +99,13 @@ class JsonSchemaTest {
     }
 
     @Test
+    void settingsAloneFit(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("server.properties"), "process.roles=broker\nnum.io.threads=0");
+        Files.writeString(folder.resolve("compose.yaml"), "services: {k: {image: 'apache/kafka:4.1.0', command: /run}}");
+        assertFits("settings", Ran.run("audit", "--format", "json", folder.toString()).out());
+    }
+
+    @Test
     void outagesFit() throws Exception {
         assertFits("outages", Ran.run("changes", "--outages", "--format", "json",
             Samples.folder("night-of-trouble").toString()).out());

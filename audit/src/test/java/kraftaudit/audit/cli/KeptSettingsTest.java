@@ -83,7 +83,8 @@ class KeptSettingsTest {
         Path written = Files.createTempDirectory(folder, "form");
         form.write(written, nodes);
         String said = Ran.run("audit", written.toString(), "--upgrade-to", "4.0").out().replaceAll("\n +(?=\\S)", " ");
-        return said.lines().filter(line -> !line.matches("No invalid value was found in .* for Kafka [0-9.]+|"))
+        return said.lines().filter(line -> !line.matches("No invalid value was found in .* for Kafka [0-9.]+"
+            + "( Not examined: the image and the container that get these variables.)?|"))
             .map(line -> line.replaceFirst("start with [^:]*:", "start:")).toList();
     }
 
@@ -99,7 +100,16 @@ class KeptSettingsTest {
                 List<String> plain = answer(KeptForm.PROPERTIES, nodes);
                 assertTrue(plain.get(0).contains(mistake.getValue()), mistake + ": " + plain);
                 for (KeptForm form : KeptForm.values()) {
-                    assertEquals(plain, answer(form, nodes), form + " with " + mistake);
+                    List<String> kept = answer(form, nodes);
+                    // An env file does not name its image, and Bitnami's script, which can add what is missing, is not known.
+                    boolean isOpen = form == KeptForm.COMPOSE_BITNAMI || mistake.getValue().equals(STARTS)
+                        && List.of(KeptForm.ENV, KeptForm.EXPORT, KeptForm.ENVIRON).contains(form);
+                    if (isOpen) {
+                        assertTrue(kept.get(0).startsWith(UNKNOWN) || !kept.get(0).startsWith(STARTS)
+                            && kept.get(0).equals(plain.get(0)), form + " with " + mistake + ": " + kept);
+                    } else {
+                        assertEquals(plain, kept, form + " with " + mistake);
+                    }
                 }
             }
         }
@@ -116,7 +126,8 @@ class KeptSettingsTest {
         "1@kafka:9093 | 1@kafka:9094 | listens on port 9093", "1@kafka:9093 | 1@kafak:9093 | not a name of that controller's",
         "1@kafka:9093 | kafka:9093 | must have the form id@host:port", "1@kafka:9093 | 1@localhost:9 | listens on port 9093",
         "KAFKA_PROCESS_ROLES | KAFKA_PROCESS_ROLE | process.roles is not set",
-        "ID: 1 | ID: ${ID:-one} | " + UNKNOWN, "//kafka:9092 | //${HOST}:${PORT} | " + UNKNOWN,
+        "ID: 1 | ID: ${ID:-one} | Assumed to be unset: ID.", "ID: 1 | ID: ${ID} | " + UNKNOWN,
+        "//kafka:9092 | //${HOST}:${PORT} | " + UNKNOWN,
         "PLAINTEXT://kafka:9092 | OTHER://${HOST}:${PORT} | has no listener of that name",
         "image: | deploy: {replicas: 2}\\n    image: | 2 containers in compose.yaml have the node id 1",
         "KAFKA_NODE_ID: 1 | A: b | node.id is not set",
@@ -142,7 +153,7 @@ class KeptSettingsTest {
     void anOverrideFileCanCorrectAVariable() throws IOException {
         assertTrue(said("compose.yaml", NODE + "      KAFKA_NUM_IO_THREADS: 0").startsWith(REFUSED));
         assertTrue(said("compose.override.yaml", "services: {kafka: {environment: {KAFKA_NODE_ID: 1, KAFKA_NUM_IO_THREADS: 2}}}")
-            .startsWith(UNKNOWN));
+            .startsWith(STARTS));
     }
 
     @Test
@@ -162,9 +173,9 @@ class KeptSettingsTest {
     }
 
     @Test
-    void bitnamisImageIgnoresVariablesBesideAFile() throws IOException {
+    void bitnamisVariablesBesideAFileAreUnknown() throws IOException {
         KeptForm.PROPERTIES.write(folder, List.of(node(1, 9092)));
-        assertTrue(said("k1/env", "KAFKA_CFG_NODE_ID=1\nKAFKA_CFG_NUM_IO_THREADS=0").startsWith(STARTS));
+        assertTrue(said("k1/env", "KAFKA_CFG_NODE_ID=1\nKAFKA_CFG_NUM_IO_THREADS=0").startsWith(UNKNOWN));
         assertTrue(said("k1/env", "KAFKA_NODE_ID=1\nKAFKA_NUM_IO_THREADS=0").startsWith(REFUSED));
     }
 

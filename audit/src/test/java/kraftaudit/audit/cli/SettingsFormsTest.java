@@ -82,7 +82,7 @@ class SettingsFormsTest {
         "{\"data\": {\"KAFKA_NODE_ID\": \"21\"}}",
         "{\"data\": {\"server.properties\": \"process.roles=broker\\nnode.id=21\"}}",
         "data:\n  server.properties: |\n    node.id=21", "PATH=/bin\0KAFKA_NODE_ID=21\0HOME=/\0",
-        "KAFKA_NODE_ID=21\nKAFKA_CFG_NODE_ID=11", "data:\n  KAFKA_NODE_ID: '21' # one for each",
+        "KAFKA_NODE_ID=21\nKAFKA_CFG_NODE_ID=21", "data:\n  KAFKA_NODE_ID: '21' # one for each",
         "data:\n  server.properties: |\n    node.id=21\n  old.properties: |\n    node.id=11",
         "data:\n  server.properties: \"process.roles=broker\\n\\\n    node.id=\\\n    \\ \\x321\\n\"\nkind: ConfigMap",
         "data:\n  server.properties: 'process.roles=broker\n\n    node.id=21\n\n    '",

@@ -172,7 +172,7 @@ class WillItStartTest {
     void aValueFromAProviderIsNotExamined() throws IOException {
         Path capture = copy("rollback-features");
         append(capture.resolve("node1/server.properties"), "num.io.threads=${env:THREADS}");
-        assertTrue(audit(capture).contains("the values that a provider or a template fills in (node 1)"), audit(capture));
+        assertTrue(audit(capture).contains("values that are only decided when the node starts (node 1)"), audit(capture));
         assertTrue(Ran.run("partitions", capture.toString()).flat().contains("Not examined: some of its settings"));
     }
 

@@ -122,6 +122,9 @@ public final class CaptureFinder {
             root(path, paths.size() == 1, nothing);
         }
         files(paths.stream().filter(p -> !p.folder()).toList(), nothing);
+        if (directories.isEmpty()) {
+            others.replaceAll(SettingsByContent::withoutDirectories);
+        }
         if (directories.isEmpty() && others.stream().noneMatch(file -> sufficient.contains(file.kind()))) {
             throw new NothingFound(nothing);
         }

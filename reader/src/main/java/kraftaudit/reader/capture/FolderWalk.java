@@ -17,6 +17,7 @@ import kraftaudit.reader.capture.FolderListing.Type;
 final class FolderWalk {
     /** How many levels below a PATH are entered. Real captures have fewer than ten. */
     static final int DEEPEST = 64;
+    static final String OUTSIDE_DIRECTORIES = "in no log directory of its archive";
     private static final int MANY = 1000;
 
     private final GivenPath path;
@@ -258,7 +259,7 @@ final class FolderWalk {
                 boolean kept = EnumSet.of(FileKind.FOREIGN, FileKind.ALMOST, FileKind.SYMBOLIC_LINK, FileKind.TEXT_LOG)
                     .contains(rest.kind())
                     || rest.kind() == FileKind.SERVER_SETTINGS && (ofNode || !rest.note().isEmpty());
-                files.add(kept ? rest : rest.as(FileKind.FOREIGN, "in no log directory of its archive"));
+                files.add(kept ? rest : rest.as(FileKind.FOREIGN, OUTSIDE_DIRECTORIES));
             }
         }
         return new Rest(files, 1);

@@ -16,12 +16,23 @@ final class SettingsByContent {
     private static final Pattern YAML_OR_JSON = Pattern.compile("(?is).*\\.(ya?ml|json)");
     private static final Pattern DOCUMENT = Pattern.compile("(?is)\\._.*|.*\\.(html?|md|rst|adoc|java|scala|py|jar|class)");
     private static final Pattern IN_STRUCTURE = Pattern.compile("KAFKA_(CFG_)?(PROCESS_ROLES|NODE_ID|(ADVERTISED_)?LISTENERS)\\b"
+        + "|kafka-server-start|(?m:^(services|data):)(?s:.{0,4000}?)KAFKA_"
         + "|process\\.roles *+=|image\"?: *+\\S{0,200}kafka|kind: *+[\"']?Kafka(NodePool)?\\b");
     private static final Pattern IN_TEXT =
         Pattern.compile("(?m)^[ \\t]*+process\\.roles[ \\t]*+[=:]|KAFKA_(CFG_)?PROCESS_ROLES *+[=:]");
+    private static final Pattern OF_PROJECT = Pattern.compile("(?s).*compose.*\\.ya?ml|kustomization\\.ya?ml");
+    private static final Pattern COMPRESSED = Pattern.compile("(?is).*\\.(ya?ml|properties|env)\\.(gz|zst|xz|bz2)");
     private static final Pattern OF_CHART = Pattern.compile("(?i)kafka|kraft");
 
     private SettingsByContent() {
+    }
+
+    /** Where there is no log directory, settings in an archive or under a longer name cannot be taken for those of a copy. */
+    static CapturedFile withoutDirectories(CapturedFile file) {
+        boolean isInArchive = file.kind() == FileKind.FOREIGN && file.note().equals(FolderWalk.OUTSIDE_DIRECTORIES)
+            && FileNames.isSettings(file.ownName());
+        boolean hasLongerName = file.onlyLooksLikeSettings() && file.name().endsWith(".properties");
+        return isInArchive || hasLongerName ? file.as(FileKind.SERVER_SETTINGS, STRUCTURED) : file;
     }
 
     /**
@@ -31,18 +42,25 @@ final class SettingsByContent {
      */
     static CapturedFile recognised(CapturedFile file, boolean isGiven) {
         String name = file.ownName();
+        if (file.kind() == FileKind.FOREIGN && file.length() == 0 && isGiven) {
+            return file.as(FileKind.FOREIGN, "the file is empty");
+        }
         if (file.kind() != FileKind.FOREIGN || file.length() == 0 || DOCUMENT.matcher(name).matches()
             || FileNames.isArchive(name)) {
             return file;
         }
         boolean isStructured = YAML_OR_JSON.matcher(name).matches();
+        boolean isTooLong = isStructured && file.length() > LONGEST && (isGiven || !name.endsWith("json"));
+        if (isTooLong || COMPRESSED.matcher(name).matches() || OF_PROJECT.matcher(name).matches()) {
+            return file.as(FileKind.SERVER_SETTINGS, STRUCTURED);
+        }
         String text;
         try (InputStream in = Files.newInputStream(file.path())) {
             byte[] bytes = in.readNBytes(isStructured ? LONGEST : BEGINNING);
             text = ByteOrderMark.of(bytes).isPresent() ? ByteOrderMark.decode(bytes)
                 : new String(bytes, StandardCharsets.ISO_8859_1);
         } catch (IOException unreadable) {
-            return name.contains("compose") && isStructured ? file.as(FileKind.SERVER_SETTINGS, STRUCTURED) : file;
+            return file;
         }
         boolean isValues = name.contains("values") && OF_CHART.matcher(text).find();
         if (isStructured && (isValues || IN_STRUCTURE.matcher(text).find())) {

@@ -3,12 +3,14 @@ package kraftaudit.reader.deployment;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.settings.Site;
 
 /** The nodes that a set of files describes. The files are read together, because they refer to each other. */
@@ -21,40 +23,76 @@ public final class Deployments {
     private static final Pattern TEMPLATE =
         Pattern.compile("\\{\\{-? ?(\\.|\\$|if |range |include |template |define |with )|\\{%");
 
-    private final Map<String, String> texts;
+    private static final int MOST_NODES = 500;
+
+    private final InputFiles files;
+    private final Map<String, String> texts = new HashMap<>();
     private final Map<String, List<Described>> nodes = new HashMap<>();
     private final Map<String, NotReadable> refused = new HashMap<>();
+    private final Set<String> partsOfProjects = new HashSet<>();
+    private final Set<String> usedByNodes = new HashSet<>();
 
-    /** @param texts by the names of their files, with {@code /} between folders */
-    public Deployments(Map<String, String> texts) {
-        this.texts = texts;
+    /** @param files all that they may refer to, and themselves */
+    public Deployments(List<CapturedFile> described, InputFiles files) {
+        this.files = files;
         Manifests manifests = new Manifests();
-        texts.forEach((name, text) -> {
+        for (CapturedFile file : described) {
+            files.read(file.path()).ifPresent(text -> texts.put(file.name(), text.content()));
             try {
-                read(name, text, manifests);
+                if (texts.containsKey(file.name())) {
+                    read(file, texts.get(file.name()), manifests);
+                }
             } catch (NotReadable why) {
-                refused.put(name, why);
+                refused.put(file.name(), why);
             }
-        });
-        manifests.nodes().forEach((name, found) -> nodes.get(name).addAll(found));
+        }
+        manifests.nodes(refused).forEach((name, found) -> nodes.get(name).addAll(found));
+        all().forEach(node -> usedByNodes.addAll(node.launch().files()));
     }
 
-    private void read(String name, String text, Manifests manifests) throws NotReadable {
+    /** Nodes are compared in pairs. */
+    static void requireRoom(List<?> nodes) throws NotReadable {
+        if (nodes.size() >= MOST_NODES) {
+            throw new NotReadable("more than " + MOST_NODES + " nodes in one file");
+        }
+    }
+
+    private void read(CapturedFile file, String text, Manifests manifests) throws NotReadable {
+        String name = file.name();
+        if (name.matches("(?is).*\\.(gz|zst|xz|bz2)")) {
+            throw new NotReadable("a compressed file; unpack it");
+        }
+        if (name.matches("(?s)(.*/)?kustomization\\.ya?ml")) {
+            throw new NotReadable("a kustomization, which can change any manifest; give the output of `kubectl kustomize`");
+        }
         if (!name.matches("(?is).*\\.(ya?ml|json)") && !STRUCTURED.matcher(text).find()) {
             Map<String, String> variables = EnvFile.variables(text);
             boolean isEnvFile = name.endsWith("env") || variables.keySet().stream().anyMatch(key -> key.startsWith("KAFKA_"));
             if (isEnvFile && !Manifests.ONLY_IN_NODES.matcher(text).find()) {
-                nodes.put(name, List.of(StartScript.run(Container.ofVariables("", variables, false))));
+                nodes.put(name, List.of(StartScript.run(Container.ofVariables("", variables, Container.Origin.PLAIN))));
             }
             return;
         }
-        nodes.put(name, new ArrayList<>());
+        List<Described> found = new ArrayList<>();
+        nodes.put(name, found);
         if (TEMPLATE.matcher(text).find() && name.matches("(?s)(.*/)?templates/.*|.*\\.j2")) {
             throw template();
         }
-        for (JsonNode document : documents(text)) {
-            Stream.concat(new ComposeFile(name, texts).containers(document).stream(), inspected(document))
-                .filter(StartScript::isNode).map(StartScript::run).forEach(nodes.get(name)::add);
+        List<JsonNode> documents = documents(text);
+        if (documents.stream().anyMatch(document -> document.path("services").isObject())) {
+            ComposeProject project = new ComposeProject(file, documents, files);
+            project.nodes().stream().map(StartScript::run).forEach(found::add);
+            project.parts.stream().filter(part -> !ComposeProject.hasDefaultName(part)).forEach(partsOfProjects::add);
+            if (project.isFragment()) {
+                throw new NotReadable("only a part of a Compose project (an override file, or a service without an image); give "
+                    + "the project's folder, or the output of `docker compose config`");
+            }
+        }
+        for (JsonNode document : documents) {
+            for (Container container : inspected(document).filter(Container::isNode).toList()) {
+                requireRoom(found);
+                found.add(StartScript.run(container));
+            }
             manifests.add(name, document);
         }
     }
@@ -75,19 +113,19 @@ public final class Deployments {
     private static Stream<Container> inspected(JsonNode document) {
         return Documents.elements(document).stream().filter(container -> container.path("Config").has("Env")).map(container -> {
             JsonNode config = container.get("Config");
-            boolean hasMount = container.path("Mounts").findValuesAsText("Destination").stream()
-                .anyMatch(target -> Container.isSettingsFile(target) || Container.isSettingsFolder(target));
+            List<Container.Mount> mounts = container.path("Mounts").findValuesAsText("Destination").stream()
+                .map(target -> new Container.Mount(target, inside -> Optional.empty())).toList();
             return new Container(container.path("Name").asText().replaceFirst("^/", ""), config.path("Image").asText("its own"),
                 EnvFile.assignments(config.get("Env").valueStream().map(JsonNode::asText).toList()),
-                Documents.words(config.path("Entrypoint"), config.path("Cmd")),
-                hasMount ? Container.Mount.UNSEEN : Container.Mount.NONE, false, List.of(), Set.of(), 1, Site.UNKNOWN);
+                Documents.words(config.path("Entrypoint"), config.path("Cmd")), mounts, Set.of(), 1, Site.UNKNOWN,
+                Container.Origin.PLAIN);
         });
     }
 
-    /** Whether another file's container gets its settings from this one. */
+    /** Whether it only counts together with another file. */
     public boolean isPartOfAnother(String name) {
         boolean hasOwnNodes = nodes.getOrDefault(name, List.of()).stream().anyMatch(node -> !node.launch().name().isEmpty());
-        return !hasOwnNodes && all().anyMatch(node -> node.launch().files().contains(name));
+        return partsOfProjects.contains(name) || !hasOwnNodes && usedByNodes.contains(name);
     }
 
     private Stream<Described> all() {
@@ -118,10 +156,11 @@ public final class Deployments {
             }
         } else if (name.matches("(?s)(.*/)?[^/]*values[^/]*") && !STRUCTURED.matcher(text).find()) {
             throw new NotReadable("Helm values; give the output of `helm template` or `helm get manifest`");
+        } else if (text.contains("kafka-server-start")) {
+            throw new NotReadable("a start script that writes the settings; give the properties file from the running pod");
         } else if (MENTIONS_NODE.matcher(text).find()) {
-            throw new NotReadable("settings without a whole Compose service, pod or ConfigMap; for an override file, give the "
-                + "output of `docker compose config`; otherwise save the node's variables as kafka.env, or give its "
-                + "server.properties");
+            throw new NotReadable("settings that no running Compose service, pod or ConfigMap has; save the node's variables as "
+                + "kafka.env, or give its server.properties");
         }
     }
 }

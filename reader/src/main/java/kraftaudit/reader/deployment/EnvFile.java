@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.reader.settings.Shape;
 
-/** Variables as a shell, {@code export -p}, Compose or /proc/PID/environ writes them. */
+/** Variables as a shell, {@code export -p} or /proc/PID/environ writes them. */
 final class EnvFile {
     private static final Pattern NAME = Pattern.compile("[ \\t]*+(?:(?:export|declare -x|typeset -x|ENV|-) ++)?"
         + "([A-Za-z_]\\w*+)[ \\t]*+[=:][ \\t]*+");
@@ -40,7 +40,7 @@ final class EnvFile {
         return variables;
     }
 
-    /** Marks what a shell, Compose or Kubernetes fills in as unknown. */
+    /** Marks what a shell or Kubernetes fills in as unknown. */
     static String withoutReferences(String value) {
         return REFERENCE.matcher(value).replaceAll(Matcher.quoteReplacement(Shape.UNKNOWN));
     }
@@ -62,7 +62,7 @@ final class EnvFile {
     /** Reads up to the end of the line or a comment. Quotes and a backslash can continue the line. */
     private String value() {
         StringBuilder value = new StringBuilder();
-        int close = closingQuote();
+        int close = closingQuote(text, at);
         if (close > 0) {
             value.append(text, at + 1, close);
             at = close + 1;
@@ -75,14 +75,13 @@ final class EnvFile {
         return value.toString().replace("\\\n", "").replace('\n', ' ').strip();
     }
 
-    /** Where the quote ends with which the value begins; -1 if there is none. */
-    private int closingQuote() {
+    /** Where the quote ends that begins at an index; -1 if there is none. */
+    static int closingQuote(String text, int at) {
         if (!text.startsWith("\"", at) && !text.startsWith("'", at)) {
             return -1;
         }
-        char quote = text.charAt(at);
-        for (int i = at + 1; i < text.length(); i += quote == '"' && text.charAt(i) == '\\' ? 2 : 1) {
-            if (text.charAt(i) == quote) {
+        for (int i = at + 1; i < text.length(); i += text.charAt(i) == '\\' ? 2 : 1) {
+            if (text.charAt(i) == text.charAt(at)) {
                 return i;
             }
         }

@@ -1,6 +1,7 @@
 package kraftaudit.reader.deployment;
 
-import java.util.Map;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,16 +10,17 @@ import kraftaudit.reader.settings.Launch.Image;
 /**
  * What the name of an image tells.
  *
- * @param release that of Kafka, such as {@code 3.9}
+ * @param release that of Kafka, such as {@code 3.9} or {@code 3.9.1}
+ * @param facts   empty unless the start script of this tag is known
  */
-record ImageName(Image image, Optional<String> release) {
-    private static final Pattern NAME = Pattern.compile("(?:[^/]+/)*?([\\w-]+/[\\w-]+)(?::([0-9]{1,2})\\.([0-9]{1,2})\\b)?"
+record ImageName(Image image, Optional<String> release, List<ImageFact> facts) {
+    private static final Pattern NAME = Pattern.compile("(?:[^/]+/)*?([\\w-]+/[\\w-]+)(?::([0-9])\\.([0-9])\\b(\\.[0-9]+)?)?"
         + "(?:[:@.-].*)?");
     private static final int LONGEST = 300;
     /** Confluent Platform 7.3 contains Kafka 3.3. */
     private static final int CONFLUENT_AHEAD = 4;
 
-    static ImageName of(String name, Map<String, String> variables) {
+    static ImageName of(String name) {
         Matcher parts = NAME.matcher(name.length() > LONGEST ? "" : name);
         Image image = !parts.matches() ? Image.OTHER : switch (parts.group(1)) {
             case "apache/kafka", "apache/kafka-native" -> Image.APACHE;
@@ -26,28 +28,23 @@ record ImageName(Image image, Optional<String> release) {
             case "bitnami/kafka", "bitnamilegacy/kafka", "bitnamisecure/kafka" -> Image.BITNAMI;
             default -> Image.OTHER;
         };
-        if (image == Image.OTHER) {
-            return new ImageName(byVariables(name, variables), Optional.empty());
+        if (image == Image.OTHER || parts.group(2) == null) {
+            return new ImageName(name.isEmpty() ? Image.UNSTATED : image, Optional.empty(), List.of());
         }
-        if (parts.group(2) == null) {
-            return new ImageName(image, Optional.empty());
-        }
-        int major = Integer.parseInt(parts.group(2)) - (image == Image.CONFLUENT ? CONFLUENT_AHEAD : 0);
-        return new ImageName(image, Optional.of(major + "." + parts.group(3)));
+        String tag = parts.group(2) + "." + parts.group(3);
+        String release = image == Image.CONFLUENT ? Integer.parseInt(parts.group(2)) - CONFLUENT_AHEAD + "." + parts.group(3)
+            : tag + Objects.requireNonNullElse(parts.group(4), "");
+        return new ImageName(image, Optional.of(release), ImageFact.ALL.stream()
+            .filter(fact -> fact.image() == image && fact.firstTag().compareTo(tag) <= 0 && tag.compareTo(fact.lastTag()) <= 0)
+            .toList());
     }
 
-    private static Image byVariables(String name, Map<String, String> variables) {
-        if (!name.isEmpty()) {
-            return Image.OTHER;
-        }
-        if (hasBitnamisNames(variables)) {
-            return Image.BITNAMI;
-        }
-        return "kafka".equals(variables.get("COMPONENT")) ? Image.CONFLUENT : Image.UNSTATED;
+    boolean hasKnownScript() {
+        return !facts.isEmpty();
     }
 
-    static boolean hasBitnamisNames(Map<String, String> variables) {
-        return variables.keySet().stream().anyMatch(name -> name.startsWith("KAFKA_CFG_"));
+    List<String> subjects(ImageFact.Claim claim) {
+        return facts.stream().filter(fact -> fact.claim() == claim).flatMap(fact -> fact.subjects().stream()).toList();
     }
 
     /** False if the release is unknown. */

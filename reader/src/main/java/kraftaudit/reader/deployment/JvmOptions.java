@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.reader.settings.Jvm;
-import kraftaudit.reader.settings.Launch.Image;
 import kraftaudit.reader.settings.Shape;
 
 /** What an image's launch script and kafka-run-class.sh pass on to Java. */
@@ -23,11 +22,11 @@ final class JvmOptions {
     }
 
     /** @param reference the image as the file names it */
-    static Jvm of(String reference, Image image, Map<String, String> variables) {
-        if (image == Image.OTHER || reference.contains("kafka-native")) {
+    static Jvm of(String reference, Map<String, String> variables) {
+        if (reference.contains("kafka-native")) {
             return Jvm.UNKNOWN;
         }
-        return new Jvm(isHeapInverted(variables), jmxPort(image, variables));
+        return new Jvm(isHeapInverted(variables), jmxPort(variables));
     }
 
     private static boolean isHeapInverted(Map<String, String> variables) {
@@ -48,8 +47,8 @@ final class JvmOptions {
     }
 
     /** Apache's and Confluent's scripts copy KAFKA_JMX_PORT to JMX_PORT. */
-    private static OptionalInt jmxPort(Image image, Map<String, String> variables) {
-        String ofImage = image == Image.BITNAMI ? "" : variables.getOrDefault("KAFKA_JMX_PORT", "");
+    private static OptionalInt jmxPort(Map<String, String> variables) {
+        String ofImage = variables.getOrDefault("KAFKA_JMX_PORT", "");
         String port = ofImage.isEmpty() ? variables.getOrDefault("JMX_PORT", "") : ofImage;
         boolean isKnown = port.matches("[1-9][0-9]{0,4}") && !maySet(variables, OTHER_JMX);
         return isKnown ? OptionalInt.of(Integer.parseInt(port)) : OptionalInt.empty();

@@ -3,7 +3,9 @@ package kraftaudit.reader.deployment;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Shape;
@@ -29,13 +32,29 @@ final class Manifests {
         file -> file.getKey().matches("(kafka|broker|controller|strimzi)\\.(properties|config)"),
         file -> !file.getKey().endsWith(".sh") && ONLY_IN_NODES.matcher(file.getValue().asText()).find());
 
+    /** The fields of a container that are read, or that change nothing that is checked. */
+    private static final Pattern UNDERSTOOD = Pattern.compile("name|image|imagePullPolicy|command|args|env|envFrom|ports"
+        + "|resources|volumeMounts|\\w+Probe|securityContext|terminationMessage\\w+|workingDir|stdin|stdinOnce|tty|resizePolicy");
+
     private final List<Resource> resources = new ArrayList<>();
+    private final Map<String, List<Resource>> byName = new HashMap<>();
+    private final Map<String, Integer> countByFile = new HashMap<>();
+    private final Map<List<String>, PodNetwork.Around> surroundings = new HashMap<>();
     /** The ConfigMaps that a node's container gets its settings from. */
     private final Set<Resource> referenced = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private record Resource(String file, JsonNode tree) {
         String name() {
             return tree.path("metadata").path("name").asText();
+        }
+
+        String namespace() {
+            return tree.path("metadata").path("namespace").asText("");
+        }
+
+        /** An object without a namespace gets the one that it is applied in. */
+        boolean isInNamespaceOf(Resource other) {
+            return namespace().isEmpty() || other.namespace().isEmpty() || namespace().equals(other.namespace());
         }
 
         String folder() {
@@ -50,50 +69,76 @@ final class Manifests {
 
     void add(String file, JsonNode document) {
         for (JsonNode tree : Documents.elements(document.has("items") ? document.get("items") : document)) {
-            resources.add(new Resource(file, tree));
+            Resource resource = new Resource(file, tree);
+            resources.add(resource);
+            byName.computeIfAbsent(resource.name(), name -> new ArrayList<>()).add(resource);
+            countByFile.merge(file, 1, Integer::sum);
         }
     }
 
-    /** The nodes, by the name of the file that describes them. */
-    Map<String, List<Described>> nodes() {
+    /** The nodes, by the name of the file that describes them. A file with too many is added to {@code refused}. */
+    Map<String, List<Described>> nodes(Map<String, NotReadable> refused) {
         Map<String, List<Described>> byFile = new HashMap<>();
-        for (Resource workload : resources) {
-            byFile.computeIfAbsent(workload.file(), file -> new ArrayList<>()).addAll(ofWorkload(workload));
+        // The workloads come first, because they show which ConfigMaps are theirs.
+        for (Resource resource : resources.stream().sorted(Comparator.comparing(one -> one.is("ConfigMap"))).toList()) {
+            List<Described> found = byFile.computeIfAbsent(resource.file(), file -> new ArrayList<>());
+            try {
+                if (!refused.containsKey(resource.file()) && !referenced.contains(resource)) {
+                    for (Described node : resource.is("ConfigMap") ? ofConfigMap(resource) : ofWorkload(resource)) {
+                        Deployments.requireRoom(found);
+                        found.add(node);
+                    }
+                }
+            } catch (NotReadable why) {
+                refused.put(resource.file(), why);
+            }
         }
-        resources.stream().filter(resource -> resource.is("ConfigMap") && !referenced.contains(resource))
-            .forEach(configMap -> byFile.get(configMap.file()).addAll(ofConfigMap(configMap)));
         return byFile;
     }
 
     private List<Described> ofWorkload(Resource workload) {
-        JsonNode spec = workload.tree().path("spec");
         JsonNode pod = PodNetwork.pod(workload.tree()).path("spec");
         List<Described> nodes = new ArrayList<>();
         for (JsonNode each : Documents.elements(pod.path("containers"))) {
             List<Resource> sources = new ArrayList<>();
             Map<String, String> variables = new HashMap<>();
-            if (!pod.path("enableServiceLinks").asText().equals("false") && hasServiceNamedKafka()) {
-                variables.put("KAFKA_PORT", "tcp://address");
-            }
-            boolean hasUnseen = addWholeMaps(workload, each, variables, sources);
+            List<String> gaps = addWholeMaps(workload, each, variables, sources);
+            each.propertyStream().map(Map.Entry::getKey).filter(key -> !UNDERSTOOD.matcher(key).matches())
+                .filter(key -> !key.equals("lifecycle") || each.get(key).has("postStart"))
+                .forEach(key -> gaps.add("what " + Container.shown(key) + " does"));
+            boolean hasUnseen = !gaps.isEmpty();
             Documents.elements(each.path("env")).forEach(variable -> variables.put(variable.path("name").asText(),
                 value(workload, variable, variables, sources)));
-            boolean hasOwnScript = each.has("command") || each.has("args")
-                || ImageName.of(each.path("image").asText("its own"), Map.of()).image() == Launch.Image.OTHER;
-            if (!hasOwnScript && !hasUnseen) {
+            String image = each.path("image").asText("its own");
+            String script = Documents.words(each.path("command"), each.path("args"));
+            List<Container.Mount> mounts = mounts(workload, pod, each, sources);
+            if (!StartScript.isNode(image, variables, script, mounts)) {
+                continue;
+            }
+            if (ImageName.of(image).hasKnownScript() && script.isEmpty() && !hasUnseen) {
                 variables.putAll(unusable(workload, each));
             }
-            Container.Mount mount = mount(workload, pod, each, sources);
-            Container container = new Container(workload.name(), each.path("image").asText("its own"), variables,
-                Documents.words(each.path("command"), each.path("args")), mount, hasUnseen,
-                sources.stream().map(Resource::file).distinct().toList(), Set.of(),
-                Math.max(1, spec.path("replicas").asInt(1)), site(workload, pod, each));
-            if (StartScript.isNode(container)) {
-                nodes.add(StartScript.run(container));
-                referenced.addAll(sources);
+            if (!pod.path("enableServiceLinks").asText().equals("false") && hasServiceNamedKafka(workload)) {
+                variables.putIfAbsent("KAFKA_PORT", "tcp://address");
             }
+            if (hasOtherNames(pod)) {
+                gaps.add("where its addresses lead, because of hostNetwork or hostAliases");
+            }
+            nodes.add(StartScript.run(new Container(workload.name(), image, variables, script, mounts, Set.of(),
+                Math.max(1, workload.tree().at("/spec/replicas").asInt(1)), site(workload, pod, each),
+                new Container.Origin(sources.stream().map(Resource::file).distinct().toList(), gaps, hasUnseen, Map.of()))));
+            referenced.addAll(sources);
         }
         return nodes;
+    }
+
+    private static boolean hasOtherNames(JsonNode pod) {
+        return pod.path("hostNetwork").asBoolean() || pod.has("hostAliases");
+    }
+
+    /** Those of its namespace. */
+    private Stream<Resource> named(String name, Resource workload) {
+        return byName.getOrDefault(name, List.of()).stream().filter(workload::isInNamespaceOf);
     }
 
     /**
@@ -103,13 +148,15 @@ final class Manifests {
     private static Map<String, String> unusable(Resource workload, JsonNode container) {
         List<JsonNode> env = Documents.elements(container.path("env"));
         List<String> names = env.stream().map(variable -> variable.path("name").asText()).toList();
+        Set<String> all = Set.copyOf(names);
+        Set<String> earlier = new HashSet<>();
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < env.size(); i++) {
-            List<String> earlier = names.subList(0, i);
             String written = env.get(i).path("value").asText("");
             boolean isPodName = env.get(i).at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
             boolean isUnresolved = !container.has("envFrom") && REFERENCE.matcher(written).results().map(name -> name.group(1))
-                .anyMatch(name -> !earlier.contains(name) && (names.contains(name) || name.matches("HOSTNAME|(MY_)?POD_.*")));
+                .anyMatch(name -> !earlier.contains(name) && (all.contains(name) || name.matches("HOSTNAME|(MY_)?POD_.*")));
+            earlier.add(names.get(i));
             values.remove(names.get(i));
             if (isPodName && names.get(i).matches("KAFKA_(CFG_)?NODE_ID")) {
                 values.put(names.get(i), workload.name() + "-0");
@@ -122,19 +169,19 @@ final class Manifests {
 
     /** Two workloads of one name are alternatives, and then only what is in the same file belongs to each. */
     private Site site(Resource workload, JsonNode pod, JsonNode container) {
-        List<Resource> inFolder = resources.stream().filter(other -> other.folder().equals(workload.folder())).toList();
-        boolean hasAlternative = inFolder.stream().anyMatch(other -> other != workload && other.name().equals(workload.name())
-            && PodNetwork.pod(other.tree()).path("spec").has("containers"));
-        List<JsonNode> around = inFolder.stream().filter(other -> !hasAlternative || other.file().equals(workload.file()))
-            .map(Resource::tree).toList();
-        boolean hasOtherNames = pod.path("hostNetwork").asBoolean() || pod.has("hostAliases");
+        boolean hasAlternative = named(workload.name(), workload).anyMatch(other -> other != workload
+            && other.folder().equals(workload.folder()) && PodNetwork.pod(other.tree()).path("spec").has("containers"));
+        String scope = hasAlternative ? workload.file() : workload.folder() + ".";
+        PodNetwork.Around around = surroundings.computeIfAbsent(List.of(scope, workload.namespace()), key ->
+            PodNetwork.Around.of(resources.stream().filter(workload::isInNamespaceOf)
+                .filter(other -> hasAlternative ? other.file().equals(scope) : other.folder().equals(workload.folder()))
+                .map(Resource::tree).toList()));
         List<Site.Volume> volumes = Documents.elements(container.path("volumeMounts")).stream()
             .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
                 mount.path("readOnly").asBoolean())).toList();
         PodNetwork network = new PodNetwork(workload.tree(), around);
-        String deployment = hasAlternative ? workload.file() : workload.folder() + ".";
-        Network reachable = hasOtherNames ? Network.UNKNOWN : network;
-        return new Site(deployment, reachable, volumes, Map.of(), Set.of(), false, network.gate(container));
+        return new Site(scope, workload.namespace().isEmpty() ? Set.of() : Set.of(workload.namespace()),
+            hasOtherNames(pod) ? Network.UNKNOWN : network, volumes, Map.of(), Set.of(), false, network.gate(container));
     }
 
     private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {
@@ -145,22 +192,28 @@ final class Manifests {
     }
 
     /** Kubernetes gives each pod variables for every Service that has an address. */
-    private boolean hasServiceNamedKafka() {
-        return resources.stream().anyMatch(service -> service.is("Service") && service.name().equals("kafka")
+    private boolean hasServiceNamedKafka(Resource workload) {
+        return named("kafka", workload).anyMatch(service -> service.is("Service")
             && !service.tree().path("spec").path("clusterIP").asText().equals("None"));
     }
 
-    /** Returns whether one of them is not here. It could override those before it. */
-    private boolean addWholeMaps(Resource workload, JsonNode container, Map<String, String> variables, List<Resource> sources) {
-        boolean hasUnseen = false;
+    /** Returns those that are not here. Each could override the variables before it. */
+    private List<String> addWholeMaps(Resource workload, JsonNode container, Map<String, String> variables,
+        List<Resource> sources) {
+        List<String> gaps = new ArrayList<>();
         for (JsonNode from : Documents.elements(container.path("envFrom"))) {
             Optional<Resource> configMap = configMap(workload, from.path("configMapRef"));
-            configMap.ifPresent(sources::add);
-            configMap.ifPresent(found -> found.tree().path("data").properties()
-                .forEach(entry -> variables.put(from.path("prefix").asText() + entry.getKey(), entry.getValue().asText())));
-            hasUnseen |= configMap.isEmpty();
+            if (configMap.isPresent()) {
+                sources.add(configMap.get());
+                configMap.get().tree().path("data").properties()
+                    .forEach(entry -> variables.put(from.path("prefix").asText() + entry.getKey(), entry.getValue().asText()));
+            } else {
+                variables.replaceAll((name, value) -> name.startsWith(from.path("prefix").asText()) ? Shape.UNKNOWN : value);
+                gaps.add("the variables of the " + (from.has("secretRef") ? "Secret " : "ConfigMap ")
+                    + Container.shown(from.findPath("name").asText()));
+            }
         }
-        return hasUnseen;
+        return gaps;
     }
 
     private String value(Resource workload, JsonNode variable, Map<String, String> earlier, List<Resource> sources) {
@@ -180,28 +233,30 @@ final class Manifests {
 
     /** One in the workload's own file comes first. Several that differ leave it unknown. */
     private Optional<Resource> configMap(Resource workload, JsonNode reference) {
-        List<Resource> named = resources.stream()
-            .filter(other -> other.is("ConfigMap") && reference.has("name"))
-            .filter(other -> other.name().equals(reference.get("name").asText())).toList();
+        List<Resource> named = named(reference.path("name").asText(), workload)
+            .filter(other -> other.is("ConfigMap") && reference.has("name")).toList();
         List<Resource> beside = named.stream().filter(other -> other.file().equals(workload.file())).toList();
         List<Resource> nearest = beside.isEmpty() ? named : beside;
         return nearest.size() == 1 ? Optional.of(nearest.get(0)) : Optional.empty();
     }
 
-    private Container.Mount mount(Resource workload, JsonNode pod, JsonNode container, List<Resource> sources) {
-        for (JsonNode mount : Documents.elements(container.path("volumeMounts"))) {
-            String target = mount.path("mountPath").asText();
-            if (Container.isSettingsFile(target) || Container.isSettingsFolder(target)) {
-                Optional<Resource> configMap = Documents.elements(pod.path("volumes")).stream()
-                    .filter(volume -> volume.path("name").equals(mount.path("name"))).findFirst()
-                    .flatMap(volume -> configMap(workload, volume.path("configMap")));
-                Optional<String> text = configMap.map(found -> found.tree().path("data")
-                    .path(mount.path("subPath").asText("server.properties"))).filter(JsonNode::isTextual).map(JsonNode::asText);
-                text.ifPresent(found -> sources.add(configMap.orElseThrow()));
-                return Container.Mount.of(text);
+    /** The ConfigMaps that may hold its settings are added to {@code sources}. */
+    private List<Container.Mount> mounts(Resource workload, JsonNode pod, JsonNode container, List<Resource> sources) {
+        Map<JsonNode, JsonNode> volumes = new HashMap<>();
+        pod.path("volumes").forEach(volume -> volumes.put(volume.path("name"), volume.path("configMap")));
+        List<Container.Mount> mounts = new ArrayList<>();
+        for (JsonNode given : Documents.elements(container.path("volumeMounts"))) {
+            Optional<Resource> configMap = Optional.ofNullable(volumes.get(given.path("name")))
+                .filter(reference -> !reference.has("items")).flatMap(reference -> configMap(workload, reference));
+            Container.Mount mount = new Container.Mount(given.path("mountPath").asText(), inside -> configMap
+                .flatMap(found -> Optional.ofNullable(found.tree().path("data").path(given.path("subPath").asText(inside))
+                    .textValue()).map(text -> new InputFiles.Text(found.file(), text))));
+            if (mount.mayHoldSettings() && mount.settings().isPresent()) {
+                sources.add(configMap.orElseThrow());
             }
+            mounts.add(mount);
         }
-        return Container.Mount.NONE;
+        return mounts;
     }
 
     /** A pod can add to it. A file without a fixed id is a template that an init container or an operator completes. */
@@ -215,14 +270,15 @@ final class Manifests {
                 variables.put(entry.getKey(), EnvFile.withoutReferences(entry.getValue().asText()));
             }
         }
-        Container container = Container.ofVariables(configMap.name(), variables, true);
+        Container container = Container.ofVariables(configMap.name(), variables,
+            new Container.Origin(List.of(), List.of("what the pod that uses it adds"), true, Map.of()));
         Described ofVariables = StartScript.run(container);
         List<Map.Entry<String, JsonNode>> files = NODE_FILE.stream().map(sign -> data.propertyStream().filter(sign).toList())
             .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
         if (files.isEmpty()) {
             // Among other objects, it can hold the variables of a client.
-            boolean isAlone = resources.stream().filter(other -> other.file().equals(configMap.file())).count() == 1;
-            boolean isOfNode = isAlone && !ofVariables.variables().isEmpty() || StartScript.isNode(container);
+            boolean isAlone = countByFile.get(configMap.file()) == 1;
+            boolean isOfNode = isAlone && !ofVariables.variables().isEmpty() || container.isNode();
             return isOfNode ? List.of(ofVariables) : List.of();
         }
         return files.stream().map(file -> new Described(file.getValue().asText(), ofVariables.variables(),

@@ -1,6 +1,8 @@
 package kraftaudit.reader.deployment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,12 +16,25 @@ import kraftaudit.reader.settings.Site;
 /**
  * The names that Kubernetes gives Services and pods, as the pods of one workload see them.
  *
- * @param around the objects that are applied together with the workload
+ * @param around the objects that are applied together with the workload, in its namespace
  */
-record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
+record PodNetwork(JsonNode workload, Around around) implements Network {
     private static final Pattern QUALIFIED = Pattern.compile("(.+)\\.([^.]+)\\.svc(\\..*)?");
     private static final Pattern TOOL = Pattern.compile("[^|;]*--bootstrap-server[ "
         + "=](?:localhost|127\\.0\\.0\\.1):([0-9]{1,5})[^|;]*");
+
+    /**
+     * @param services by their names
+     * @param hasPods  for each Service that was looked up, whether it selects any workload
+     */
+    record Around(Map<String, List<JsonNode>> services, List<JsonNode> workloads, Map<JsonNode, Boolean> hasPods) {
+        static Around of(List<JsonNode> objects) {
+            return new Around(objects.stream().filter(object -> is("Service", object))
+                .collect(Collectors.groupingBy(PodNetwork::name)),
+                objects.stream().filter(object -> pod(object).at("/spec/containers").isArray()).toList(),
+                Collections.synchronizedMap(new IdentityHashMap<>()));
+        }
+    }
 
     static JsonNode pod(JsonNode workload) {
         return workload.path("spec").has("template") ? workload.path("spec").get("template") : workload;
@@ -55,18 +70,18 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
         if (services.size() == 1) {
             return through(services.get(0), port);
         }
-        boolean isUnlisted = services.isEmpty() && around.stream().anyMatch(object -> is("Service", object));
+        boolean isUnlisted = services.isEmpty() && !around.services().isEmpty();
         return new Destination(isUnlisted ? Kind.UNLISTED : Kind.UNKNOWN, port);
     }
 
     /** A namespace and the Service of a StatefulSet often have the same name. */
     private String withoutNamespace(String host, String namespace) {
-        String local = host.replaceFirst("\\." + Pattern.quote(namespace) + "$", "");
+        String local = host.endsWith("." + namespace) ? host.substring(0, host.length() - namespace.length() - 1) : host;
         return isNumbered(local) && services(local).isEmpty() ? host : local;
     }
 
     private List<JsonNode> services(String name) {
-        return around.stream().filter(object -> is("Service", object) && name(object).equals(name)).toList();
+        return around.services().getOrDefault(name, List.of());
     }
 
     private boolean isOwnHostName(String host) {
@@ -77,7 +92,8 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
     }
 
     private boolean isNumbered(String pod) {
-        return pod.matches(Pattern.quote(name(workload)) + "-[0-9]{1,9}");
+        String start = name(workload) + "-";
+        return pod.startsWith(start) && pod.substring(start.length()).matches("[0-9]{1,9}");
     }
 
     /** A pod of a StatefulSet is called NAME-NUMBER.SERVICE, after the Service in serviceName. */
@@ -88,9 +104,9 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
             return isNumbered(pod) && services(pod).isEmpty() ? Kind.UNLISTED : Kind.UNKNOWN;
         }
         if (!isNumbered(pod)) {
-            boolean isOfAnother = around.stream().anyMatch(other -> !is("Service", other) && !other.equals(workload)
-                && pod.startsWith(name(other)) && pod(other).at("/spec/containers").isArray());
-            return isOwnService && !isOfAnother && !pod.equals(service) ? Kind.UNLISTED : Kind.UNKNOWN;
+            boolean isNobodys = isOwnService && !pod.equals(service)
+                && around.workloads().stream().noneMatch(other -> other != workload && pod.startsWith(name(other)));
+            return isNobodys ? Kind.UNLISTED : Kind.UNKNOWN;
         }
         if (!is("StatefulSet", workload)) {
             return pod(workload).path("spec").has("subdomain") ? Kind.UNKNOWN : Kind.UNLISTED;
@@ -106,7 +122,7 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
             return Kind.OWN;
         }
         if (services.isEmpty()) {
-            return around.stream().anyMatch(object -> is("Service", object)) ? Kind.UNLISTED : Kind.OWN;
+            return around.services().isEmpty() ? Kind.OWN : Kind.UNLISTED;
         }
         return services.get(0).at("/spec/selector").isEmpty() ? Kind.UNKNOWN : Kind.EMPTY_SERVICE;
     }
@@ -123,7 +139,8 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
             return new Destination(Kind.UNKNOWN, port);
         }
         boolean isOwn = selects(service, workload);
-        if (!isOwn && around.stream().noneMatch(other -> !is("Service", other) && selects(service, other))) {
+        if (!isOwn && !around.hasPods().computeIfAbsent(service,
+            any -> around.workloads().stream().anyMatch(other -> selects(service, other)))) {
             // Its pods can be in a file that is not here, unless it is named after these.
             return new Destination(name(service).equals(name(workload)) ? Kind.EMPTY_SERVICE : Kind.UNKNOWN, port);
         }
@@ -154,7 +171,7 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
         JsonNode probe = container.path("readinessProbe");
         Matcher tool = TOOL.matcher(Documents.words(probe.at("/exec/command")));
         // Earlier releases may open their ports before they have a quorum.
-        boolean opensEarly = ImageName.of(container.path("image").asText(), Map.of()).isBefore("3.6");
+        boolean opensEarly = ImageName.of(container.path("image").asText()).isBefore("3.6");
         int port = opensEarly ? 0 : number(probe.at("/tcpSocket/port"));
         if (tool.matches()) {
             port = Integer.parseInt(tool.group(1));
@@ -163,7 +180,8 @@ record PodNetwork(JsonNode workload, List<JsonNode> around) implements Network {
             return Optional.empty();
         }
         boolean isOrdered = is("StatefulSet", workload) && !workload.at("/spec/podManagementPolicy").asText().equals("Parallel");
-        Set<String> services = around.stream().filter(service -> is("Service", service) && selects(service, workload))
+        Set<String> services = around.services().values().stream().flatMap(List::stream)
+            .filter(service -> selects(service, workload))
             .filter(service -> !service.at("/spec/publishNotReadyAddresses").asBoolean()).map(PodNetwork::name)
             .collect(Collectors.toSet());
         return Optional.of(new Site.Gate(port, isOrdered, services));

@@ -3,15 +3,18 @@ package kraftaudit.reader.deployment;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.reader.deployment.ImageFact.Claim;
+import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;
 import kraftaudit.reader.settings.Jvm;
@@ -22,48 +25,44 @@ import kraftaudit.reader.settings.Launch.Image;
 import kraftaudit.reader.settings.Launch.Obstacle;
 import kraftaudit.reader.settings.Shape;
 
-/** What the start script of an image makes of a container's variables. */
+/** What the start script of an image makes of a container's variables. Without a known script, only the values that are set. */
 final class StartScript {
-    private static final String APACHE_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
-    /** Before this release, kafka-storage.sh format only takes 16 bytes in base64. */
-    private static final String TAKES_ANY_CLUSTER_ID = "3.7";
     private static final Pattern UUID = Pattern.compile("[\\w-]{22}(==)?");
+    private static final String PREFIX = "KAFKA_";
+    private static final String OTHER_PREFIX = "KAFKA_CFG_";
     private static final String ROLES = "process.roles";
     private static final String BOUND = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
+    private static final String STARTS_KAFKA = "kafka-server-start";
     private static final Pattern VARIABLE = Pattern.compile("\\b(KAFKA_\\w++|CLUSTER_ID)");
     private static final Pattern OVERRIDE = Pattern.compile("--override[ =]++[\"']?([a-z0-9.]++)=");
-    private static final Pattern OWN_START = Pattern.compile("/etc/(confluent|kafka)/docker/run|/__cacert_entrypoint\\.sh"
-        + "|(/opt/bitnami/scripts/kafka)?/(entrypoint|run)\\.sh");
-    private static final Pattern DOES_MORE = Pattern.compile("\\.sh\\b|\\b(source|sed|eval|properties)\\b|(^|\\s)\\.\\s");
-    private static final List<String> REFUSED_BY_CONFLUENT = List.of("KAFKA_PORT", "KAFKA_HOST", "KAFKA_ADVERTISED_PORT",
-        "KAFKA_ADVERTISED_HOST");
-    /** Bitnami's image takes only these without CFG too, and then prefers that form. */
-    private static final Set<String> BITNAMI_ALIASES = Set.of(ADVERTISED, "broker.id", "node.id", ROLES,
-        "default.replication.factor", "delete.topic.enable", "inter.broker.listener.name", BOUND,
-        "listener.security.protocol.map", "log.dirs", "log.flush.interval.messages", "log.flush.interval.ms",
-        "log.message.format.version", "log.retention.bytes", "log.retention.hours", "log.segment.bytes", "message.max.bytes",
-        "num.io.threads", "num.network.threads", "num.partitions", "num.recovery.threads.per.data.dir",
-        "offsets.topic.replication.factor", "socket.receive.buffer.bytes", "socket.request.max.bytes", "socket.send.buffer.bytes",
-        "transaction.state.log.min.isr", "transaction.state.log.replication.factor", "zookeeper.connect",
-        "zookeeper.connection.timeout.ms", "auto.create.topics.enable", "controller.quorum.bootstrap.servers");
-    /** It begins with Kafka's example file, and adds to it. */
-    private static final Map<String, String> BITNAMI_DEFAULTS = Map.of("log.dirs", "/bitnami/kafka/data",
-        "offsets.topic.replication.factor", "1", "transaction.state.log.replication.factor", "1",
-        "transaction.state.log.min.isr", "1", "share.coordinator.state.topic.replication.factor", "1",
-        "share.coordinator.state.topic.min.isr", "1", "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+    private static final Pattern ONLY_IMAGES_START = Pattern.compile("(/__cacert_entrypoint\\.sh ?)?((/bin/)?(ba)?sh -c )?"
+        + "(exec )?(/etc/(confluent|kafka)/docker/run)?|(/opt/bitnami/scripts/kafka)?/entrypoint\\.sh( \\S*/run\\.sh)?");
+    /** The settings whose values are no secrets. */
+    private static final Set<String> DEFINED = Definitions.all().stream()
+        .filter(definition -> definition.type() != Definition.Type.PASSWORD).map(Definition::name).collect(Collectors.toSet());
 
     private final Container container;
     private final ImageName name;
     private final Map<String, String> variables;
+    private final String prefix;
     private final Map<String, String> settings = new HashMap<>();
+    private final List<String> gaps;
+    private final List<String> files;
 
     private StartScript(Container container) {
         this.container = container;
-        name = ImageName.of(container.image(), container.variables());
+        name = ImageName.of(container.image());
         variables = new HashMap<>(container.variables());
+        gaps = new ArrayList<>(container.origin().gaps());
+        files = new ArrayList<>(container.origin().files());
         // A command can set or remove any variable that it names.
         VARIABLE.matcher(container.script()).results().forEach(named -> variables.put(named.group(), Shape.UNKNOWN));
+        prefix = switch (name.image()) {
+            case APACHE, CONFLUENT -> PREFIX;
+            case BITNAMI -> OTHER_PREFIX;
+            case OTHER, UNSTATED -> definedWith(OTHER_PREFIX) >= Math.max(1, definedWith(PREFIX)) ? OTHER_PREFIX : PREFIX;
+        };
     }
 
     static Described run(Container container) {
@@ -71,132 +70,162 @@ final class StartScript {
     }
 
     /** Whether a container is a broker or a controller. Clients and tools have variables that begin with KAFKA too. */
-    static boolean isNode(Container container) {
+    static boolean isNode(String image, Map<String, String> variables, String script, List<Container.Mount> mounts) {
         boolean hasNodeVariables = Stream.of("PROCESS_ROLES", "LISTENERS", "ADVERTISED_LISTENERS")
-            .anyMatch(key -> Stream.of("KAFKA_", "KAFKA_CFG_").anyMatch(start -> container.variables().containsKey(start + key)));
-        boolean isKnownImage = ImageName.of(container.image(), Map.of()).image().compareTo(Image.OTHER) < 0;
-        boolean mayGetThemElsewhere = container.hasUnseen() && container.script().isEmpty() || container.mount().exists();
-        return hasNodeVariables || isKnownImage && mayGetThemElsewhere;
+            .anyMatch(key -> variables.containsKey(PREFIX + key) || variables.containsKey(OTHER_PREFIX + key));
+        boolean isKnownImage = ImageName.of(image).image().compareTo(Image.OTHER) < 0;
+        return hasNodeVariables || script.contains(STARTS_KAFKA) || isKnownImage
+            && (ONLY_IMAGES_START.matcher(script).matches() || mounts.stream().anyMatch(Container.Mount::mayHoldSettings));
+    }
+
+    private long definedWith(String start) {
+        return variables.keySet().stream().filter(variable -> variable.startsWith(start))
+            .filter(variable -> DEFINED.contains(key(variable, start))).count();
     }
 
     private Described run() {
-        boolean isBitnami = name.image() == Image.BITNAMI || name.image() == Image.OTHER && ImageName.hasBitnamisNames(variables);
-        boolean startsKafkaItself = container.script().contains("kafka-server-start");
-        boolean ignoresVariables = startsKafkaItself || isBitnami && container.mount().exists();
-        if (!ignoresVariables && isBitnami) {
-            asBitnami();
-        } else if (!ignoresVariables) {
-            asApache();
+        boolean isEnvFile = name.image() == Image.UNSTATED && prefix.equals(PREFIX);
+        boolean hasOwnScript = hasOwnScript();
+        if (!name.hasKnownScript() && !isEnvFile) {
+            gaps.add("what the start script of " + (container.image().isEmpty() ? "its image" : "this image and tag")
+                + " adds or checks");
+        }
+        boolean isKnown = (name.hasKnownScript() || isEnvFile) && !hasOwnScript;
+        if (!container.script().contains(STARTS_KAFKA)) {
+            readVariables(isKnown);
         }
         OVERRIDE.matcher(container.script()).results().forEach(override -> settings.put(override.group(1), Shape.UNKNOWN));
-        // Confluent's script writes over a mounted file, unless it is read-only.
-        boolean usesFile = name.image() != Image.CONFLUENT && !startsKafkaItself;
-        boolean showsFile = !container.mount().exists() || usesFile && container.mount().text().isPresent();
-        boolean showsAll = showsAllVariables() && showsFile;
-        boolean whole = showsAll && hasKnownDefaults();
-        if (whole && !container.mount().exists()) {
-            addDefaults();
+        int gapsWithoutFile = gaps.size();
+        Optional<String> file = mountedFile(isKnown);
+        boolean isComplete = isComplete(isEnvFile, file.isPresent());
+        boolean whole = isKnown && isComplete && gaps.size() == gapsWithoutFile && !container.origin().hasUnseen();
+        if (isKnown) {
+            addWhatTheScriptDerives(whole);
         }
-        Launch launch = new Launch(container.name(), name.image(), name.release(), whole, container.files(), container.hosts(),
-            container.replicas(), whole ? clusterId() : Optional.empty(), showsAll ? obstacles() : List.of(),
-            container.site(), whole && !container.mount().exists() ? lacking() : Set.of(),
-            ignoresVariables ? List.of() : ignored(),
-            showsAllVariables() ? JvmOptions.of(container.image(), name.image(), variables) : Jvm.UNKNOWN);
-        return new Described(usesFile ? container.mount().text().orElse("") : "", settings, launch);
+        boolean onlyVariables = whole && file.isEmpty();
+        Image image = name.image() == Image.UNSTATED && !isEnvFile ? Image.BITNAMI : name.image();
+        Launch launch = new Launch(container.name(), image, name.release(), whole, files, container.hosts(), container.replicas(),
+            whole ? clusterId() : Optional.empty(), isKnown ? obstacles(whole, onlyVariables) : List.of(), container.site(),
+            onlyVariables && !isEnvFile ? lacking() : Set.of(), isKnown && !isEnvFile ? ignored() : List.of(),
+            whole ? JvmOptions.of(container.image(), variables) : Jvm.UNKNOWN, caveats(isKnown, hasOwnScript));
+        return new Described(file.orElse(""), settings, launch);
+    }
+
+    private boolean hasOwnScript() {
+        boolean hasOwnCommand = !ONLY_IMAGES_START.matcher(container.script()).matches();
+        if (hasOwnCommand) {
+            gaps.add("what its own command sets, also with --override (give the properties file that Kafka gets)");
+        }
+        List<String> covering = container.mounts().stream()
+            .filter(mount -> name.subjects(Claim.OWNS).stream().anyMatch(mount::overlaps))
+            .map(mount -> "what is mounted over the image's own files at " + Container.shown(mount.target())).toList();
+        gaps.addAll(covering);
+        return hasOwnCommand || !covering.isEmpty();
+    }
+
+    /** A script that is not known may skip an empty variable, and may take the other prefix too. */
+    private void readVariables(boolean isKnown) {
+        Map<String, String> ofOtherPrefix = new HashMap<>();
+        variables.forEach((variable, value) -> {
+            if (variable.startsWith(PREFIX)) {
+                boolean isOwn = variable.startsWith(OTHER_PREFIX) == prefix.equals(OTHER_PREFIX);
+                (isOwn ? settings : ofOtherPrefix).put(key(variable), value.isEmpty() && !isKnown ? Shape.UNKNOWN : value);
+            }
+        });
+        if (!name.hasKnownScript()) {
+            ofOtherPrefix.forEach((key, value) -> settings.compute(key, (same, own) -> value.equals(own) ? own : Shape.UNKNOWN));
+        }
+    }
+
+    private static String key(String variable) {
+        return key(variable, variable.startsWith(OTHER_PREFIX) ? OTHER_PREFIX : PREFIX);
+    }
+
+    private static String key(String variable, String start) {
+        return variable.substring(start.length()).toLowerCase(Locale.ROOT).replace('_', '.').replace("...", "-")
+            .replace("..", "_");
+    }
+
+    /** A script that is not known may prefer the file or the variables. */
+    private Optional<String> mountedFile(boolean isKnown) {
+        Optional<String> used = Optional.empty();
+        for (Container.Mount mount : container.mounts()) {
+            boolean isRead = name.subjects(Claim.READS).stream().anyMatch(mount::overlaps);
+            if (!isRead && !mount.mayHoldSettings()) {
+                continue;
+            }
+            Optional<InputFiles.Text> text = mount.settings().filter(any -> mount.mayHoldSettings());
+            text.ifPresent(found -> files.add(found.name()));
+            if (text.isEmpty()) {
+                gaps.add("the volume at " + Container.shown(mount.target()) + ", which may hold further settings");
+            } else if (isKnown && !isRead) {
+                gaps.add("the file at " + Container.shown(mount.target()) + ", where this image does not read it");
+            } else {
+                used = text.map(InputFiles.Text::content);
+            }
+        }
+        if (used.isPresent() && !isKnown) {
+            settings.replaceAll((key, value) -> Shape.UNKNOWN);
+        }
+        return used;
     }
 
     /** An env file with both an id and roles is a node's own. One that several nodes share lacks the id. */
-    private boolean showsAllVariables() {
-        if (container.image().isEmpty() && !(settings.containsKey(ROLES) && (settings.containsKey("node.id")
-            || settings.containsKey("broker.id")))) {
+    private boolean isComplete(boolean isEnvFile, boolean hasFile) {
+        boolean hasId = settings.containsKey("node.id") || settings.containsKey("broker.id");
+        if (isEnvFile && !(hasId && settings.containsKey(ROLES))) {
+            gaps.add("the variables that the node gets from elsewhere");
             return false;
         }
-        Matcher ownStart = OWN_START.matcher(container.script());
-        boolean runsImagesScript = container.script().isEmpty()
-            || ownStart.find() && !DOES_MORE.matcher(ownStart.replaceAll("")).find();
-        return runsImagesScript && !container.hasUnseen();
-    }
-
-    /** Up to 3.5, Bitnami's image filled in a whole single node. */
-    private boolean hasKnownDefaults() {
-        if (name.image() == Image.BITNAMI) {
-            return !name.isBefore("3.6") && (name.release().isPresent() || !variables.containsKey("KAFKA_ENABLE_KRAFT"));
+        if (name.image() == Image.APACHE && settings.isEmpty() && !hasFile && gaps.isEmpty()) {
+            gaps.add("the image's own settings, which it uses when it gets none");
+            return false;
         }
-        return name.image() != Image.OTHER;
+        return true;
     }
 
-    private void asApache() {
-        variables.forEach((variable, value) -> {
-            if (variable.startsWith("KAFKA_")) {
-                settings.put(key(variable, "KAFKA_").replace("...", "-").replace("..", "_"), value);
-            }
-        });
+    private void addWhatTheScriptDerives(boolean whole) {
         boolean isOnlyController = "controller".equals(settings.get(ROLES));
         if (isOnlyController) {
             settings.remove(ADVERTISED, "");
         }
-        boolean lacksListeners = settings.containsKey(BOUND) ? settings.get(BOUND).isEmpty() : showsAllVariables();
+        boolean lacksListeners = settings.containsKey(BOUND) ? settings.get(BOUND).isEmpty() : whole;
         if (lacksListeners && !isOnlyController && !settings.getOrDefault(ADVERTISED, "").isEmpty()) {
-            settings.put(BOUND, settings.get(ADVERTISED).replaceAll("://[^:]*:", "://0.0.0.0:"));
+            settings.put(BOUND, settings.get(ADVERTISED).replaceAll("://[^:]*+:", "://0.0.0.0:"));
+        }
+        for (String assignment : whole ? name.subjects(Claim.DEFAULTS) : List.<String>of()) {
+            String[] parts = assignment.split("=");
+            String value = variables.merge(parts[0], parts[1], (given, standard) -> given.isEmpty() ? standard : given);
+            if (parts[0].startsWith(PREFIX)) {
+                settings.put(key(parts[0]), value);
+            }
         }
     }
 
-    private void asBitnami() {
-        variables.forEach((variable, value) -> {
-            if (variable.startsWith("KAFKA_CFG_")) {
-                settings.put(key(variable, "KAFKA_CFG_"), value);
+    /** A part of a password can look like a variable, so only those in harmless places are named. */
+    private Caveats caveats(boolean isKnown, boolean hasOwnScript) {
+        Set<String> unset = new TreeSet<>(container.origin().unset().getOrDefault("", Set.of()));
+        boolean mayHaveOtherFiles = container.origin().hasUnseen() && !unset.isEmpty();
+        Set<String> assumed = new HashSet<>(isKnown && !mayHaveOtherFiles ? Set.of() : settings.keySet());
+        container.origin().unset().forEach((variable, names) -> {
+            String key = variable.startsWith(PREFIX) ? key(variable) : "";
+            boolean isHarmless = DEFINED.contains(key) || variable.matches("CLUSTER_ID|KAFKA_HEAP_OPTS|(KAFKA_)?JMX_PORT");
+            if (isHarmless) {
+                unset.addAll(names);
+            }
+            if (!names.isEmpty()) {
+                assumed.addAll(key.equals(ADVERTISED) ? List.of(key, BOUND) : List.of(key));
             }
         });
-        variables.forEach((variable, value) -> {
-            String key = variable.startsWith("KAFKA_") ? key(variable, "KAFKA_") : "";
-            if (BITNAMI_ALIASES.contains(key)) {
-                settings.put(key, value);
-            } else if (key.endsWith(".command")) {
-                settings.put(key.substring(0, key.lastIndexOf('.')), Shape.UNKNOWN);
-            }
-        });
-        // Only some versions of the image have this alias.
-        if (variables.containsKey("KAFKA_CONTROLLER_QUORUM_VOTERS")) {
-            settings.putIfAbsent("controller.quorum.voters", Shape.UNKNOWN);
-        }
+        return new Caveats(gaps, unset.stream().map(Container::shown).toList(), assumed, hasOwnScript);
     }
 
-    private static String key(String variable, String prefix) {
-        return variable.substring(prefix.length()).toLowerCase(Locale.ROOT).replace('_', '.');
-    }
-
-    private void addDefaults() {
-        if (name.image() == Image.BITNAMI) {
-            BITNAMI_DEFAULTS.forEach(settings::putIfAbsent);
-        } else if (name.image() == Image.CONFLUENT) {
-            settings.merge("log.dirs", "/var/lib/kafka/data", (given, standard) -> given.isEmpty() ? standard : given);
-        }
-    }
-
-    /** Without one, Apache's image has the same for all containers, and Bitnami's makes one up for each. */
     private Optional<String> clusterId() {
-        Optional<String> given = clusterIdVariable().map(variables::get);
-        if (given.isPresent()) {
-            return given.map(id -> id.replaceFirst("==$", "")).filter(id -> id.matches("[\\w-]{1,64}"));
-        }
-        return switch (name.image()) {
-            case APACHE -> Optional.of(APACHE_CLUSTER_ID);
-            case BITNAMI -> Optional.of("a random one for " + container.name()).filter(any -> !container.name().isEmpty());
-            default -> Optional.empty();
-        };
+        return Optional.ofNullable(variables.get("CLUSTER_ID")).map(id -> id.replaceFirst("==$", ""))
+            .filter(id -> id.matches("[\\w-]{1,64}"));
     }
 
-    private Optional<String> clusterIdVariable() {
-        List<String> names = name.image() == Image.BITNAMI ? List.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID")
-            : List.of("CLUSTER_ID");
-        return names.stream().filter(variable -> !variables.getOrDefault(variable, "").isEmpty()).findFirst();
-    }
-
-    /** Bitnami's script writes these settings itself. */
     private Set<Credential> lacking() {
-        if (name.image() != Image.APACHE && name.image() != Image.CONFLUENT) {
-            return Set.of();
-        }
         Set<Credential> lacking = EnumSet.allOf(Credential.class);
         variables.forEach((variable, value) -> {
             boolean mayNameFile = value.contains("login.config") || value.contains(Shape.UNKNOWN) || value.contains("@");
@@ -211,63 +240,29 @@ final class StartScript {
     }
 
     private List<String> ignored() {
-        if (name.image().compareTo(Image.OTHER) >= 0) {
-            return List.of();
-        }
-        Set<String> defined = Definitions.all().stream().map(Definition::name).collect(Collectors.toSet());
-        return variables.keySet().stream().filter(variable -> variable.matches("KAFKA_[A-Z0-9_]{1,80}")).filter(variable -> {
-            String key = key(variable, variable.startsWith("KAFKA_CFG_") ? "KAFKA_CFG_" : "KAFKA_");
-            return !defined.contains(key) || !settings.containsKey(key);
-        }).sorted().toList();
+        return variables.keySet().stream().filter(variable -> variable.matches("KAFKA_[A-Z0-9_]{1,80}"))
+            .filter(variable -> !DEFINED.contains(key(variable)) || !settings.containsKey(key(variable))).sorted().toList();
     }
 
-    private List<Obstacle> obstacles() {
+    /** An env file does not name its image, so what any image refuses is only a doubt. */
+    private List<Obstacle> obstacles(boolean whole, boolean onlyVariables) {
         List<Obstacle> found = new ArrayList<>();
-        if (settings.containsKey(ROLES) && name.isBefore(TAKES_ANY_CLUSTER_ID)) {
-            clusterIdVariable().filter(variable -> !variables.get(variable).contains(Shape.UNKNOWN))
-                .filter(variable -> !UUID.matcher(variables.get(variable).strip()).matches())
-                .ifPresent(variable -> found.add(new Obstacle(variable, Fault.NO_UUID, true)));
-        }
-        boolean isConfluent = name.image() == Image.CONFLUENT;
-        if (isConfluent || name.image() == Image.UNSTATED) {
-            REFUSED_BY_CONFLUENT.stream().filter(this::isSet)
-                .forEach(variable -> found.add(new Obstacle(variable, Fault.SET, isConfluent)));
-        }
-        if (!isSet("KAFKA_PROCESS_ROLES") || !isConfluent && name.image() != Image.APACHE) {
-            return found;
-        }
-        // Later versions of the scripts may ask for less.
-        boolean isKnownScript = name.isBefore(isConfluent ? "4.1" : "3.9");
-        String advertised = variables.getOrDefault("KAFKA_ADVERTISED_LISTENERS", "");
-        boolean isOnlyController = variables.get("KAFKA_PROCESS_ROLES").equals("controller");
-        if (isOnlyController && isSet("KAFKA_ADVERTISED_LISTENERS")) {
-            found.add(new Obstacle("KAFKA_ADVERTISED_LISTENERS", Fault.SET, isKnownScript));
-        }
-        boolean wantsDynamicQuorum = variables.get("KAFKA_PROCESS_ROLES").contains("controller")
-            && isSet("KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS") && !container.mount().exists();
-        if (!isConfluent && wantsDynamicQuorum) {
-            // It formats without --standalone or any other flag for a dynamic quorum.
-            need(found, name.isBefore("4.4"), "KAFKA_CONTROLLER_QUORUM_VOTERS");
-        }
-        if (isConfluent) {
-            need(found, true, "CLUSTER_ID");
-            if (!isOnlyController) {
-                need(found, true, "KAFKA_ADVERTISED_LISTENERS");
-            }
-            if (advertised.contains("SSL://")) {
-                need(found, isKnownScript, "KAFKA_SSL_KEYSTORE_FILENAME", "KAFKA_SSL_KEY_CREDENTIALS",
-                    "KAFKA_SSL_KEYSTORE_CREDENTIALS");
-            }
-            if (advertised.contains("SASL_")) {
-                need(found, isKnownScript, "KAFKA_OPTS");
+        for (ImageFact fact : name.hasKnownScript() ? name.facts() : ImageFact.ALL) {
+            boolean certain = name.hasKnownScript() && fact.claim() != Claim.MAY_REFUSE && fact.claim() != Claim.MAY_NEED;
+            boolean knowsAll = name.hasKnownScript() && (fact.when() == ImageFact.When.DYNAMIC_QUORUM ? onlyVariables : whole);
+            for (String variable : fact.when().holds(variables) ? fact.subjects() : List.<String>of()) {
+                String value = variables.getOrDefault(variable, "");
+                boolean isOtherThanUuid = !value.contains(Shape.UNKNOWN) && !UUID.matcher(value.strip()).matches();
+                if ((fact.claim() == Claim.REFUSES || fact.claim() == Claim.MAY_REFUSE) && isSet(variable)) {
+                    found.add(new Obstacle(variable, Fault.SET, certain));
+                } else if ((fact.claim() == Claim.NEEDS || fact.claim() == Claim.MAY_NEED) && knowsAll && value.isEmpty()) {
+                    found.add(new Obstacle(variable, Fault.MISSING, certain));
+                } else if (fact.claim() == Claim.NEEDS_UUID && certain && !value.isEmpty() && isOtherThanUuid) {
+                    found.add(new Obstacle(variable, Fault.NO_UUID, true));
+                }
             }
         }
         return found;
-    }
-
-    private void need(List<Obstacle> found, boolean certain, String... needed) {
-        Stream.of(needed).filter(variable -> variables.getOrDefault(variable, "").isEmpty())
-            .forEach(variable -> found.add(new Obstacle(variable, Fault.MISSING, certain)));
     }
 
     /** Whether it certainly has a value. */

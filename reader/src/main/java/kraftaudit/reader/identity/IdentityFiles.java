@@ -82,6 +82,11 @@ public final class IdentityFiles {
      * env file or a ConfigMap that a container refers to has no reading of its own.
      */
     public static List<FileReading<ServerSettings>> settingsOfNodes(List<CapturedFile> files) {
-        return SettingsReadings.of(files);
+        return SettingsReadings.of(files, List.of());
+    }
+
+    /** The same, where a Compose file may also refer to any of the files and folders in {@code around}. */
+    public static List<FileReading<ServerSettings>> settingsOfNodes(List<CapturedFile> files, List<CapturedFile> around) {
+        return SettingsReadings.of(files, around);
     }
 }

@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Shape;
 
@@ -62,12 +63,13 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
 
     /** These settings with the variables of a container over them, which come from a file of the given name. */
     public ServerSettings under(ServerSettings variables, String name) {
-        if (variables.launch.filter(container -> container.image() == Launch.Image.BITNAMI).isPresent()) {
-            // That image ignores its variables if it is given a file.
-            return new ServerSettings(values, form, overriddenIn, Optional.of(Launch.ofFile("", isWhole(), List.of(name))));
-        }
         SortedMap<String, String> all = new TreeMap<>(values);
-        all.putAll(variables.values);
+        if (variables.launch.filter(container -> container.image() == Launch.Image.BITNAMI).isPresent()) {
+            // It is not known whether that image prefers the file or the variables.
+            variables.values.forEach((key, value) -> all.compute(key, (same, own) -> value.equals(own) ? own : Shape.UNKNOWN));
+        } else {
+            all.putAll(variables.values);
+        }
         SortedMap<String, String> sources = new TreeMap<>(overriddenIn);
         variables.values.keySet().forEach(key -> sources.put(key, name));
         return new ServerSettings(all, form, sources, launch);
@@ -97,9 +99,11 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         return Optional.ofNullable(values.get(key)).filter(value -> !value.contains("${") && !value.contains("{{"));
     }
 
-    /** Also empty if the value was withheld, because it does not fit its key and so could hold a secret. */
+    /** Also empty if the value was withheld as a possible secret, or if it rests on an assumption about its container. */
     public Optional<String> wholeValue(String key) {
-        return value(key).filter(value -> !Shape.isWithheld(value));
+        Caveats caveats = launch.map(Launch::caveats).orElse(Caveats.NONE);
+        return value(key).filter(value -> !Shape.isWithheld(value))
+            .filter(value -> !caveats.mayBeRewritten() && !caveats.assumed().contains(key));
     }
 
     /** The parts between commas. */

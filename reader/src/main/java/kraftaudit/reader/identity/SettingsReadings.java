@@ -3,17 +3,18 @@ package kraftaudit.reader.identity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kraftaudit.reader.capture.ByteOrderMark;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.deployment.Deployments;
 import kraftaudit.reader.deployment.Described;
+import kraftaudit.reader.deployment.InputFiles;
 import kraftaudit.reader.deployment.NotReadable;
 import kraftaudit.reader.identity.ServerSettings.Form;
 import kraftaudit.reader.settings.Launch;
@@ -28,11 +29,9 @@ final class SettingsReadings {
     }
 
     /** One reading for each node, and one for each file that cannot be read. */
-    static List<FileReading<ServerSettings>> of(List<CapturedFile> files) {
-        Map<String, String> texts = new LinkedHashMap<>();
-        files.forEach(file -> SmallFile.read(file, SettingsReadings::text).value()
-            .ifPresent(text -> texts.put(file.name(), text)));
-        Deployments deployments = new Deployments(texts);
+    static List<FileReading<ServerSettings>> of(List<CapturedFile> files, List<CapturedFile> around) {
+        Deployments deployments = new Deployments(files, new InputFiles(Stream.concat(around.stream(), files.stream()).toList(),
+            file -> SmallFile.read(file, SettingsReadings::text).value()));
         return files.stream().filter(file -> !deployments.isPartOfAnother(file.name()))
             .flatMap(file -> of(file, deployments).stream()).toList();
     }
@@ -43,6 +42,9 @@ final class SettingsReadings {
     }
 
     private static List<FileReading<ServerSettings>> of(CapturedFile file, Deployments deployments) {
+        if (file.length() > SmallFile.LONGEST && !file.name().endsWith(".properties")) {
+            return List.of(refused(file, "more than 4 MiB; give only Kafka's part of it"));
+        }
         try {
             return deployments.nodes(file.name()).map(nodes -> nodes.stream().map(node -> described(file, node)).toList())
                 .orElseGet(() -> List.of(SmallFile.read(file, small -> properties(file, small))));

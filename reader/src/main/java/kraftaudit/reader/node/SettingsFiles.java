@@ -15,6 +15,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.reader.settings.Site;
 
 /** Makes one set of settings from several files. Kafka's image appends its variables to a mounted server.properties. */
 final class SettingsFiles {
@@ -23,7 +24,7 @@ final class SettingsFiles {
 
     static List<FileReading<ServerSettings>> read(List<CapturedFile> files) {
         return IdentityFiles.settingsOfNodes(files.stream()
-            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList());
+            .filter(file -> file.kind() == FileKind.SERVER_SETTINGS && !file.onlyLooksLikeSettings()).toList(), files);
     }
 
     static String place(FileReading<ServerSettings> file) {
@@ -100,7 +101,7 @@ final class SettingsFiles {
         FileReading<ServerSettings> file) {
         // A Compose file or a manifest says itself which file its container gets.
         boolean isSelfContained = variables.value().flatMap(ServerSettings::launch)
-            .filter(launch -> launch.whole() && launch.isContainer()).isPresent();
+            .filter(launch -> launch.isContainer() && (launch.whole() || launch.site() != Site.UNKNOWN)).isPresent();
         if (!isVariables(variables) || isVariables(file) || isSelfContained) {
             return Optional.empty();
         }

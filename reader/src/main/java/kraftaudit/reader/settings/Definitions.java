@@ -39,7 +39,7 @@ public final class Definitions {
         static final Map<String, SortedMap<String, Definition>> BY_RELEASE = new ConcurrentHashMap<>();
 
         static {
-            for (String[] cells : lines("settings.tsv")) {
+            for (String[] cells : rows(Definitions.class, "settings.tsv")) {
                 Optional<String> byDefault = cells[4].startsWith("=") ? Optional.of(cells[4].substring(1)) : Optional.empty();
                 List<String> limits = cells[5].isEmpty() ? List.of() : List.of(cells[5].split(" "));
                 ROWS.add(row(cells, new Definition(cells[2], Definition.Type.valueOf(cells[3]), cells[4].equals("required"),
@@ -52,7 +52,7 @@ public final class Definitions {
         static final List<Row<Levels>> ROWS = new ArrayList<>();
 
         static {
-            for (String[] cells : lines("features.tsv")) {
+            for (String[] cells : rows(Definitions.class, "features.tsv")) {
                 ROWS.add(row(cells, new Levels(Short.parseShort(cells[3]), Short.parseShort(cells[4]))));
             }
         }
@@ -88,8 +88,9 @@ public final class Definitions {
         return new Row<>(RELEASES.indexOf(cells[0]), RELEASES.indexOf(cells[1]), cells[2], value);
     }
 
-    private static List<String[]> lines(String table) {
-        try (InputStream in = Definitions.class.getResourceAsStream(table)) {
+    /** The rows of a table that lies beside a class. */
+    public static List<String[]> rows(Class<?> owner, String table) {
+        try (InputStream in = owner.getResourceAsStream(table)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))
                 .map(line -> line.split("\t", -1)).toList();
         } catch (IOException broken) {

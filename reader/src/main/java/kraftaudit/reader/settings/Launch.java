@@ -8,7 +8,7 @@ import java.util.Set;
  * How a node is started, as far as a Compose file, a manifest or an env file shows it.
  *
  * @param name      that of its service, workload or ConfigMap; empty if the file describes nothing else
- * @param release   such as {@code 3.9}, if the tag of its image shows it
+ * @param release   such as {@code 3.9} or {@code 3.9.1}, if the tag of its image shows it
  * @param whole     whether nothing else gives it settings, so that a missing one has its default
  * @param files     the names of further files from which it gets settings
  * @param hosts     the names under which other containers reach it; empty if they are unknown
@@ -19,11 +19,10 @@ import java.util.Set;
  */
 public record Launch(String name, Image image, Optional<String> release, boolean whole, List<String> files, Set<String> hosts,
     int replicas, Optional<String> clusterId, List<Obstacle> obstacles, Site site, Set<Credential> lacking,
-    List<String> ignored, Jvm jvm) {
-    /** Whose start script turns variables into settings. */
+    List<String> ignored, Jvm jvm, Caveats caveats) {
+    /** Whose image it is. Only for some tags is the start script known. */
     public enum Image {
         APACHE, CONFLUENT, BITNAMI,
-        /** An image whose script is not known. */
         OTHER,
         /** An env file does not say. Its variables are read as Apache's and Confluent's images read them. */
         UNSTATED
@@ -51,6 +50,7 @@ public record Launch(String name, Image image, Optional<String> release, boolean
     /** For a properties file, which is read as it is. */
     public static Launch ofFile(String name, boolean whole, List<String> files) {
         return new Launch(name, Image.OTHER, Optional.empty(), whole, files, Set.of(), 0, Optional.empty(), List.of(),
-            Site.UNKNOWN, Set.of(), List.of(), Jvm.UNKNOWN);
+            Site.UNKNOWN, Set.of(), List.of(), Jvm.UNKNOWN,
+            whole ? Caveats.NONE : new Caveats(List.of("what is added to it before Kafka starts"), List.of(), Set.of(), false));
     }
 }

@@ -1,5 +1,6 @@
 package kraftaudit.reader.settings;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,14 +11,15 @@ import java.util.Set;
  * What surrounds a container.
  *
  * @param scope     the same for containers that run together: a Compose file, or a folder of manifests
+ * @param groups    its profiles in Compose, or its namespace; empty if it belongs to all
  * @param published the container's port for each port that Compose publishes on the host
- * @param contested those ports of the host that another service publishes too
+ * @param contested those ports of the host that another container publishes too
  * @param closed    whether no container of another file can join its networks
  * @param gate      present if it has a readiness probe that needs one of its ports
  */
-public record Site(String scope, Network network, List<Volume> volumes, Map<Integer, Integer> published, Set<Integer> contested,
-    boolean closed, Optional<Gate> gate) {
-    public static final Site UNKNOWN = new Site("", Network.UNKNOWN, List.of(), Map.of(), Set.of(), false,
+public record Site(String scope, Set<String> groups, Network network, List<Volume> volumes, Map<Integer, Integer> published,
+    Set<Integer> contested, boolean closed, Optional<Gate> gate) {
+    public static final Site UNKNOWN = new Site("", Set.of(), Network.UNKNOWN, List.of(), Map.of(), Set.of(), false,
         Optional.empty());
 
     /**
@@ -38,6 +40,11 @@ public record Site(String scope, Network network, List<Volume> volumes, Map<Inte
      * @param services the names of the Services that lead to the pod only then
      */
     public record Gate(int port, boolean nextPod, Set<String> services) {
+    }
+
+    /** Whether neither profiles nor namespaces keep two containers apart. */
+    public boolean sharesGroupWith(Site other) {
+        return groups.isEmpty() || other.groups.isEmpty() || !Collections.disjoint(groups, other.groups);
     }
 
     public boolean hasKnownNetwork() {
