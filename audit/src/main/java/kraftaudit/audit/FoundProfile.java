@@ -41,54 +41,58 @@ final class FoundProfile {
     }
 
     /**
-     * The key under which the files hold their cluster id. A record counts if it has the shape of a ClusterIdRecord, lies where
-     * the KIP puts one, and holds the id of a meta.properties. Failing that, any generated id counts, so that a mismatch is
-     * still found.
+     * The key under which the files hold their cluster id. A record counts if it has the shape of a ClusterIdRecord and holds the
+     * id of a meta.properties. Failing that, any generated id counts that lies where only the KIP puts one, so that a mismatch is
+     * still found. A checkpoint is no such place, since it holds the records of every other feature too.
      */
     static int key(Profile assumed, List<DirectoryScan> scans) {
         if (!Profiles.isBuiltIn(assumed)) {
             return assumed.apiKey();
         }
+        Set<String> formatted = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value)
+            .flatMap(MetaProperties::clusterId).stream()).collect(Collectors.toSet());
         Set<String> underAssumedKey = new HashSet<>();
-        Map<Integer, Set<String>> underOtherKeys = new TreeMap<>();
+        Map<Integer, Set<String>> inPlace = new TreeMap<>();
+        Map<Integer, Set<String>> inCheckpoints = new TreeMap<>();
         Set<Integer> otherwiseUsed = new HashSet<>();
         for (DirectoryScan directory : scans) {
-            directory.segments().forEach(segment -> add(besideALevel(segment), underOtherKeys));
-            Stream.concat(directory.checkpoints().stream(), directory.bootstraps().stream())
-                .forEach(checkpoint -> add(checkpoint.events(), underOtherKeys));
+            directory.segments().forEach(segment -> add(besideALevel(segment), assumed, inPlace));
+            directory.bootstraps().forEach(bootstrap -> add(bootstrap.events(), assumed, inPlace));
+            // Without a meta.properties, a checkpoint cannot differ from anything.
+            directory.checkpoints().forEach(file -> add(file.events(), assumed, formatted.isEmpty() ? inPlace : inCheckpoints));
             directory.scans().stream().flatMap(file -> file.events().stream()).forEach(event -> {
                 if (event instanceof Event.ClusterId record) {
                     underAssumedKey.add(record.clusterId());
-                } else if (event instanceof Event.FirstOfType decoded) {
+                } else if (event instanceof Event.FirstOfType decoded && decoded.apiKey() != assumed.apiKey()) {
                     otherwiseUsed.add(decoded.apiKey());
                 }
             });
         }
-        underOtherKeys.keySet().removeAll(otherwiseUsed);
-
-        Set<String> formatted = scans.stream().flatMap(scan -> scan.metaProperties().flatMap(FileReading::value)
-            .flatMap(MetaProperties::clusterId).stream()).collect(Collectors.toSet());
         if (underAssumedKey.stream().anyMatch(formatted::contains)) {
             return assumed.apiKey();
         }
-        Stream<Map.Entry<Integer, Set<String>>> matching = underOtherKeys.entrySet().stream()
+        Stream<Map.Entry<Integer, Set<String>>> matching = Stream.of(inPlace, inCheckpoints)
+            .flatMap(idsByKey -> idsByKey.entrySet().stream())
             .filter(key -> key.getValue().stream().anyMatch(formatted::contains));
-        Stream<Map.Entry<Integer, Set<String>>> plausible = underOtherKeys.entrySet().stream()
-            .filter(key -> underAssumedKey.isEmpty() && key.getValue().stream().allMatch(GENERATED_ID.asMatchPredicate()));
-        boolean foreign = assumed.tentative() && !underAssumedKey.isEmpty()
-            && underAssumedKey.stream().noneMatch(GENERATED_ID.asMatchPredicate());
-        return Stream.concat(matching, plausible).map(Map.Entry::getKey).findFirst().orElse(foreign ? NO_KEY : assumed.apiKey());
+        Stream<Map.Entry<Integer, Set<String>>> plausible = inPlace.entrySet().stream()
+            .filter(key -> (underAssumedKey.isEmpty() || key.getKey() == assumed.apiKey())
+                && key.getValue().stream().allMatch(GENERATED_ID.asMatchPredicate()));
+        boolean foreign = assumed.tentative() && !underAssumedKey.isEmpty();
+        return Stream.concat(matching, plausible).map(Map.Entry::getKey).filter(key -> !otherwiseUsed.contains(key)).findFirst()
+            .orElse(foreign ? NO_KEY : assumed.apiKey());
     }
 
-    private static void add(List<Event> events, Map<Integer, Set<String>> idsByKey) {
+    private static void add(List<Event> events, Profile assumed, Map<Integer, Set<String>> idsByKey) {
         for (Event event : events) {
             if (event instanceof Event.Lookalike record && record.controllerId().isEmpty() && record.clusterId().isPresent()) {
                 idsByKey.computeIfAbsent(record.apiKey(), key -> new HashSet<>()).add(record.clusterId().get());
+            } else if (event instanceof Event.ClusterId record) {
+                idsByKey.computeIfAbsent(assumed.apiKey(), key -> new HashSet<>()).add(record.clusterId());
             }
         }
     }
 
-    /** The lookalikes of a segment that are in a transaction, or in a batch that sets the metadata.version. */
+    /** The events of a segment that are in a transaction, or in a batch that sets the metadata.version. */
     private static List<Event> besideALevel(Scan segment) {
         Set<Long> batchesWithLevel = segment.events().stream()
             .filter(event -> event instanceof Event.FeatureLevel level && level.name().equals(LogState.METADATA_VERSION))
@@ -101,7 +105,7 @@ final class FoundProfile {
             } else if (event instanceof Event.EndTransaction || event instanceof Event.AbortTransaction) {
                 inTransaction = false;
             }
-            if (event instanceof Event.Lookalike && (inTransaction || batchesWithLevel.contains(event.at().baseOffset()))) {
+            if (inTransaction || batchesWithLevel.contains(event.at().baseOffset())) {
                 beside.add(event);
             }
         }

@@ -39,7 +39,8 @@ class WatermarkSimulationTest {
             counts.forEach((what, count) -> System.out.println(count + " " + what));
         }
         assertEquals(List.of(), faults.stream().limit(20).toList(), () -> faults.size() + " captures have false answers");
-        for (String tried : List.of("answers PROVEN", "answers UNPROVEN", "answers LOST", "answers in a split", "unknown voters",
+        for (String tried : List.of("answers PROVEN", "answers UNPROVEN", "answers LOST", "answers only durable",
+            "answers in a split", "unknown voters",
             "changes in progress", "captures that begin late", "captures with static quorums grown",
             "captures with static quorums shrunk", "captures with upgrades to kraft.version 1")) {
             assertTrue(counts.containsKey(tried), () -> tried + " was not tried: " + counts);
@@ -48,13 +49,19 @@ class WatermarkSimulationTest {
 
     @Test
     void todaysStaticVotersForAllTimesAreCaught() {
-        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.reached(),
-            answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.branch().asConfigured(answer.span()), answer.below(),
+            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
     }
 
     @Test
     void theProofOfTheVotersRecordForAllHighWatermarksIsCaught() {
-        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.reached()),
+        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.span().status().orElse(answer.below()),
+            answer.exposed(), answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+    }
+
+    @Test
+    void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
+        assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
             answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
     }
 
@@ -103,7 +110,7 @@ class WatermarkSimulationTest {
     private Optional<Fault> voters(Asked asked) {
         VoterAnswer answer = asked.answer();
         long offset = asked.highWatermark() - 1;
-        boolean committed = asked.epoch() < 0 && answer.reached() == Status.PROVEN;
+        boolean committed = asked.epoch() < 0 && answer.below() == Status.PROVEN;
         Optional<List<Integer>> truth = asked.capture().votersOf(offset,
             committed ? asked.capture().committedEpoch(offset) : asked.epoch());
         if (answer.ids().isEmpty()) {
@@ -121,18 +128,18 @@ class WatermarkSimulationTest {
         return Optional.of(new Fault("voters " + answer.ids().get() + ", not " + truth.get(), excuse));
     }
 
-    /** Above what a leader exposed, PROVEN only says that the record can no longer be lost. */
+    /** A record that can no longer be lost need not have been reached, but no other one is committed in its place. */
     private Optional<Fault> reach(Asked asked) {
         VoterAnswer answer = asked.answer();
         SimulatedCapture capture = asked.capture();
         long offset = asked.highWatermark() - 1;
-        count("answers " + answer.reached());
+        count("answers " + (answer.isOnlyDurable() ? "only durable" : answer.reached()));
         if (answer.disputed()) {
             count("answers in a split");
         }
         boolean reached = capture.wasReached(offset, asked.epoch());
-        boolean durable = offset >= answer.branch().exposedEnd() && capture.committedEpoch(offset) < 0;
-        boolean wrong = switch (answer.reached()) {
+        boolean durable = !answer.exposed() && capture.committedEpoch(offset) < 0;
+        boolean wrong = switch (answer.below()) {
             case PROVEN -> asked.epoch() >= 0 && !reached && !durable;
             case LOST -> reached;
             case UNPROVEN -> false;
@@ -146,7 +153,7 @@ class WatermarkSimulationTest {
         } else if (capture.breaksAssumption(asked.cluster())) {
             excuse = Optional.of("the history broke an assumption of a proof");
         }
-        return Optional.of(new Fault(wrong ? answer.reached().name() : "a split", excuse));
+        return Optional.of(new Fault(wrong ? answer.below().name() : "a split", excuse));
     }
 
     private Optional<Fault> leader(Asked asked) {

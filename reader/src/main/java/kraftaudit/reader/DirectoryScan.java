@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
+import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.FileNames;
@@ -40,6 +41,12 @@ public record DirectoryScan(LogDirectory directory, List<Scan> segments, List<Sc
         checkpoints = List.copyOf(checkpoints);
         bootstraps = List.copyOf(bootstraps);
         failures = List.copyOf(failures);
+    }
+
+    /** Whether more than single files were given, so that a missing file means something. */
+    public boolean isFolder() {
+        return directory.files().stream().filter(f -> f.kind().used()).count() > 1
+            || directory.files().stream().anyMatch(file -> file.name().contains(CaptureFinder.METADATA_FOLDER + "/"));
     }
 
     /** The scans of all its files. */

@@ -9,9 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
@@ -87,6 +89,13 @@ public final class Series {
     /** The copies that show the present, in the order given. */
     public List<CopyHistory> current() {
         return copies.stream().filter(copy -> isCurrent(copy.id().name())).toList();
+    }
+
+    /** The current copies of a voter: its node id and, where the voter has one, its directory id. */
+    public List<CopyHistory> copiesOf(Voter voter) {
+        return current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter.id())))
+            .filter(copy -> voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())))
+            .toList();
     }
 
     /** The copies of a node, oldest first. */

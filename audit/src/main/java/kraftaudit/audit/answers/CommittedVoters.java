@@ -81,12 +81,19 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
         if (checkpoint && !main.held().isEmpty() && span.from() <= main.held().startOffset()) {
             return "proven, and unchanged throughout the log";
         }
+        Watermarks watermarks = new Watermarks(history, main);
+        if (watermarks.at(span.from()).filter(VoterAnswer::isOnlyDurable).isPresent()) {
+            String earlier = watermarks.at(main.exposedEnd()).filter(reached -> reached.reached() == Status.PROVEN)
+                .flatMap(VoterAnswer::ids).map(ids -> "; earlier " + English.list(ids)).orElse("");
+            return brief ? "the change" + When.text(" at ", record.get().timestamp()) + " can no longer be lost"
+                : "can no longer be lost, but not proven reached" + earlier;
+        }
         if (brief) {
             return "proven" + (checkpoint ? " by a checkpoint" : When.text(", last set at ", record.get().timestamp()));
         }
         return "proven; " + (checkpoint ? "in the checkpoint that ends at " + (record.get().offset() + 1)
-            : "since the high watermark reached offset " + (record.get().offset() + 1)
-            + When.text(" at ", record.get().timestamp()));
+            : "since high watermark " + (record.get().offset() + 1)
+            + When.text(", written ", record.get().timestamp()));
     }
 
     @Override

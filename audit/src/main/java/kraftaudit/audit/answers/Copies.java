@@ -1,7 +1,6 @@
 package kraftaudit.audit.answers;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.audit.English;
 import kraftaudit.audit.analysis.Analysis;
@@ -20,9 +19,7 @@ public final class Copies {
 
     /** The current copies of a voter: its node id and, where the voter has one, its directory id. */
     public static List<CopyHistory> of(CaptureHistory history, Voter voter) {
-        return history.series().current().stream().filter(copy -> copy.id().nodeId().equals(OptionalInt.of(voter.id())))
-            .filter(copy -> voter.directoryId().isZero() || copy.id().directoryId().equals(Optional.of(voter.directoryId())))
-            .toList();
+        return history.series().copiesOf(voter);
     }
 
     /** Such as {@code controllers 1 and 4}. The copies keep their own names if a node has several, or is not known. */

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.LogClock;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
@@ -65,12 +65,9 @@ public final class Describe {
      */
     static List<Description> atTime(CaptureHistory history, long time, long highWatermark) throws IOException {
         List<Description> answers = new ArrayList<>();
-        for (Branch branch : history.branches()) {
-            Describe describe = new Describe(history, branch);
-            long own = branch.isMain() ? highWatermark : describe.endAt(branch, time);
-            if (describe.watermarks.at(own).filter(answer -> answer.reached() != Status.LOST).isPresent()) {
-                answers.add(describe.atTime(time, own));
-            }
+        for (AnswerThen then : Watermarks.atTime(history, time, highWatermark)) {
+            Describe describe = new Describe(history, then.latest().branch());
+            answers.add(describe.byThen(describe.atTime(time, then.atMost()), then));
         }
         return answers;
     }
@@ -118,15 +115,20 @@ public final class Describe {
         for (Branch tail : history.branches()) {
             if (!goesOn && tail.forkOffset().equals(OptionalLong.of(highWatermark))
                 && tail.held().epochAt(highWatermark).equals(epoch)) {
-                return description(plain.asked(), highWatermark, epoch, plain.committed(), current(tail, endAt(tail, time) - 1),
-                    OptionalLong.empty());
+                return description(plain.asked(), highWatermark, epoch, plain.committed(),
+                    current(tail, new Watermarks(history, tail).endAt(time) - 1), OptionalLong.empty());
             }
         }
         return plain;
     }
 
-    private long endAt(Branch log, long time) throws IOException {
-        return new LogClock(history, log).firstAfter(time).orElse(log.held().endOffset());
+    /** What a later leader or a checkpoint proves may have been committed only after that time. */
+    private Description byThen(Description ever, AnswerThen then) {
+        Description.Bounds bounds = new Description.Bounds(then.atLeast(), ever.bounds().durableEnd(), span(then.atLeast()),
+            ever.bounds().durableVoters(), ever.bounds().durableProofs());
+        return new Description(ever.branch(), ever.asked(), ever.highWatermark(), ever.status().map(later -> Status.UNPROVEN),
+            List.of(), bounds, ever.leaderEpoch(), ever.leader(), ever.committed(), ever.current(), ever.nodes(),
+            ever.logEndOffset(), ever.pending());
     }
 
     private Description withoutHighWatermark(Description plain, OptionalInt epoch, String why) {
@@ -148,7 +150,7 @@ public final class Describe {
     }
 
     private Optional<Status> status(long highWatermark) {
-        return highWatermark == 0 ? Optional.empty() : answer(highWatermark).map(VoterAnswer::reached);
+        return highWatermark == 0 ? Optional.empty() : watermarks.atOrOnMain(highWatermark).map(VoterAnswer::below);
     }
 
     // ---- the high watermark of the latest leader ----
@@ -200,12 +202,7 @@ public final class Describe {
     }
 
     private Optional<VoterSpan> spanAt(long highWatermark) {
-        return answer(highWatermark).map(VoterAnswer::span);
-    }
-
-    /** Up to its fork, a branch has the answers of the main one. */
-    private Optional<VoterAnswer> answer(long highWatermark) {
-        return watermarks.at(highWatermark).or(() -> new Watermarks(history, history.main().orElseThrow()).at(highWatermark));
+        return watermarks.atOrOnMain(highWatermark).map(VoterAnswer::span);
     }
 
     private Description.Committed committed(long highWatermark) {

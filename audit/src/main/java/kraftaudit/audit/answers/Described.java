@@ -14,12 +14,17 @@ import kraftaudit.replay.CaptureHistory;
  * @param answers one for each branch described
  * @param strains assumptions that this capture weakens
  * @param stopped what {@code --stopped} would decide
+ * @param ofTime  whether a time was asked for, so that the high watermarks are upper bounds
  */
 public record Described(CaptureHistory cluster, List<Description> answers, List<Strain> strains,
-    Optional<StoppedAnswer> stopped) {
+    Optional<StoppedAnswer> stopped, boolean ofTime) {
     public Described {
         answers = List.copyOf(answers);
         strains = List.copyOf(strains);
+    }
+
+    public Described(CaptureHistory cluster, List<Description> answers, List<Strain> strains, Optional<StoppedAnswer> stopped) {
+        this(cluster, answers, strains, stopped, false);
     }
 
     /** Every cluster, now or at a high watermark; clusters that do not go as far have no answers. */
@@ -40,6 +45,6 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
      * @throws IOException if a file can no longer be read
      */
     public Described atTime(long time, long highWatermark) throws IOException {
-        return new Described(cluster, Describe.atTime(cluster, time, highWatermark), strains, stopped);
+        return new Described(cluster, Describe.atTime(cluster, time, highWatermark), strains, stopped, true);
     }
 }

@@ -16,7 +16,8 @@ import kraftaudit.replay.copy.VoterSet;
  * @param asked         the high watermark that was asked for; empty for the highest that a leader is proven to have exposed,
  *                      and for a time at which no leader is known to have had one
  * @param highWatermark exclusive; 0 if nothing is proven; {@link #answered} is what a server would have answered
- * @param status        of the record below the high watermark; empty at 0
+ * @param status        of the record below the high watermark; empty at 0. For a time, this and the exposed end are what the
+ *                      records until then prove
  * @param proofs        what shows that status, strongest kind first
  * @param bounds        what is proven of this branch
  * @param leaderEpoch   epoch of the leader that would have answered; empty if no record and no quorum-state shows it

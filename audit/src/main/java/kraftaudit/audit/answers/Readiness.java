@@ -13,6 +13,7 @@ import kraftaudit.audit.Registrations;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.start.UpgradeChecks;
+import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.reader.record.Profile;
@@ -43,7 +44,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         RECORDED("recorded"),
         /** A rule about it is broken. */
         BROKEN("BROKEN"),
-        /** metadata.version is not known. */
+        /** The files do not decide it. */
         UNKNOWN("unknown");
 
         private final String word;
@@ -78,6 +79,10 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
         Optional<Step<String>> logged = history.main().map(main -> main.state().clusterId().at(Long.MAX_VALUE));
         Optional<String> id = file.isPresent() ? file.get().clusterIds().stream().findFirst() : logged.flatMap(Step::value);
         String source = file.map(facts -> ", in " + facts.file().ownName()).orElse("");
+        if (id.isPresent() && !UnnamedVoters.of(history).isEmpty()) {
+            return new Readiness(State.UNKNOWN, List.of(), "cluster id " + id.get() + " is recorded, but "
+                + UnnamedVoters.WHY_UNDECIDED);
+        }
         if (id.isPresent()) {
             return new Readiness(State.RECORDED, List.of(), "cluster id " + id.get() + ", metadata.version " + shown + source
                 + Lookalikes.found(profile).map(numbers -> "; " + numbers).orElse(""));

@@ -21,6 +21,7 @@ import kraftaudit.audit.quorum.QuorumRow.Place;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
@@ -135,11 +136,18 @@ public final class QuorumSentences {
             : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
                 + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ", as the table shows.";
         boolean isStatic = last.facts().orElseThrow().voters().span().status().isEmpty();
-        text += isStatic ? " They come from the settings of the nodes." : " This is proven.";
+        VoterAnswer latest = last.facts().orElseThrow().voters();
+        boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
+        String proof = onlyDurable ? " These voters can no longer be lost, but the copies do not show when they took effect."
+            : " This is proven.";
+        text += isStatic ? " They come from the settings of the nodes." : proof;
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
             text += " For the end of the log, the voters are not proven.";
         } else if (!isStatic) {
             text += unprovenTail(known.get(known.size() - 1));
+        }
+        if (examined.stream().anyMatch(row -> row.brokenRules().contains("E12"))) {
+            text += " But a leader was elected without a majority of them.";
         }
         if (!where(facts -> facts.voters().disputed()).isEmpty()) {
             text += Split.all(cluster.report().cluster()).stream().map(split -> " " + split.sentence())

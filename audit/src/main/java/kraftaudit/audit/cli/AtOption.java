@@ -9,6 +9,8 @@ import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.typed.MomentNotes;
+import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
 
@@ -65,6 +67,18 @@ final class AtOption {
         OptionalLong time = at.isPresent() ? at.get().time(cluster) : OptionalLong.empty();
         boolean second = at.filter(moment -> !(moment instanceof Moment.Before) && moment.unit().toMillis() == 1000).isPresent();
         return time.stream().map(start -> second ? start + 999 : start).findFirst();
+    }
+
+    /** The answer of each branch, if a time was asked for. */
+    List<AnswerThen> answersThen(List<CaptureHistory> clusters, OptionalLong highWatermark) throws IOException {
+        List<AnswerThen> answers = new ArrayList<>();
+        for (CaptureHistory cluster : clusters) {
+            OptionalLong time = time(cluster);
+            if (time.isPresent() && !isInGap(cluster)) {
+                answers.addAll(Watermarks.atTime(cluster, time.getAsLong(), highWatermark.orElseThrow()));
+            }
+        }
+        return answers;
     }
 
     private boolean isInGap(CaptureHistory cluster) throws IOException {

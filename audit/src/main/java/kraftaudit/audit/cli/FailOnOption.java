@@ -1,5 +1,6 @@
 package kraftaudit.audit.cli;
 
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftaudit.audit.Finding;
@@ -13,7 +14,12 @@ final class FailOnOption {
 
     /** @param findings is asked only if the option needs them */
     int exitCode(Supplier<Stream<Finding>> findings) {
-        boolean fails = failOn != AuditCommand.FailOn.NEVER && findings.get().map(Finding::severity).anyMatch(failOn::failsOn);
-        return fails ? ExitCode.FINDINGS : ExitCode.NOTHING;
+        return failing(findings).isEmpty() ? ExitCode.NOTHING : ExitCode.FINDINGS;
+    }
+
+    /** The findings that make the command exit with 1. */
+    List<Finding> failing(Supplier<Stream<Finding>> findings) {
+        return failOn == AuditCommand.FailOn.NEVER ? List.of()
+            : findings.get().filter(finding -> failOn.failsOn(finding.severity())).toList();
     }
 }

@@ -9,8 +9,10 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Audit;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Finding;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
@@ -19,6 +21,7 @@ import kraftaudit.audit.report.VotersText;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.voters.QuorumDocument;
 import kraftaudit.audit.voters.QuorumText;
+import kraftaudit.audit.watermarks.AnswerThen;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,17 +79,22 @@ final class VotersCommand extends CaptureCommand {
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
         List<QuorumTable> tables = tables(capture);
+        List<AnswerThen> then = at.answersThen(capture.clusters(), high);
+        List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(high)),
+            Audit.audit(Rules.find("M16").stream().toList(), capture).findings().stream()));
+        if (format.format() != FormatOption.Format.TEXT) {
+            tellOfMissing(then.stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
+            tellOfMissing(QuorumText.whyItFails(failing));
+        }
         print(switch (format.format()) {
-            case TEXT -> text(capture, tables, high);
+            case TEXT -> text(capture, new QuorumText(output().style(), high, then, table).of(tables, failing), high);
             case CSV -> table ? csv(QuorumDocument.of(tables, high), high) : VotersCsv.render(capture, high, output().csvRaw());
             case JSON -> Json.write(table ? QuorumDocument.of(tables, high) : Documents.voters(capture, high));
         });
-        return failOn.exitCode(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(high)),
-            Audit.audit(Rules.find("M16").stream().toList(), capture).findings().stream()));
+        return failOn.exitCode(failing::stream);
     }
 
-    private String text(CaptureInput capture, List<QuorumTable> tables, OptionalLong highWatermark) {
-        Page page = new QuorumText(output().style(), highWatermark, table).of(tables);
+    private String text(CaptureInput capture, Page page, OptionalLong highWatermark) {
         return details ? page.blank() + VotersText.render(capture, highWatermark, output().style())
             : page.line(0, 2, "--details shows each proof with its file and position, and what it assumes.").toString();
     }

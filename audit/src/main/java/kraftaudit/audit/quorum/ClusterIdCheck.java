@@ -10,11 +10,11 @@ public enum ClusterIdCheck {
     RECORDED,
     /** The metadata.version requires it, and there is none. */
     MISSING,
-    /** It differs from a meta.properties, or from an earlier record. */
+    /** It differs from a meta.properties or from an earlier record, or a voter's meta.properties has none. */
     DIFFERS,
     /** It was written at a metadata.version that does not support it. */
     PREMATURE,
-    /** The copies do not show the metadata.version or the record. */
+    /** The copies do not show the metadata.version, the record, or the cluster.id of a node that may be a voter. */
     UNKNOWN;
 
     public boolean fails() {

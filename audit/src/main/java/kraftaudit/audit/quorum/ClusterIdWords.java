@@ -10,6 +10,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.ClusterIdSpan.Result;
+import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.words.Names;
 
 /** The cluster id check of a whole table in one clause. The terminal, the report and the window all print this one. */
@@ -54,7 +55,7 @@ public final class ClusterIdWords {
         if (!spans(table, Result.PASS).isEmpty()) {
             return "passes at " + where(table, Result.PASS) + undecided;
         }
-        if (facts(table).anyMatch(QuorumRow.Facts::mayBeRequired)) {
+        if (facts(table).anyMatch(ClusterIdWords::isOpen)) {
             return "undecided at " + where(table, Result.UNDECIDED);
         }
         QuorumRow.Facts last = decided.get(decided.size() - 1).facts().orElseThrow();
@@ -64,14 +65,20 @@ public final class ClusterIdWords {
 
     private static Optional<String> reason(QuorumTable table) {
         if (!fails(table)) {
-            Optional<QuorumRow.Facts> open = facts(table).filter(QuorumRow.Facts::mayBeRequired).findFirst();
+            Optional<QuorumRow> open = table.rows().stream().filter(row -> row.clusterIdResult() == Result.UNDECIDED
+                && row.facts().filter(ClusterIdWords::isOpen).isPresent()).findFirst();
             return open.isPresent() ? why(open.get()) : Optional.of(NOT_SHOWN).filter(why -> decided(table).isEmpty());
         }
         List<String> rules = brokenRules(table);
         String otherwise = rules.isEmpty() ? "the nodes have different cluster ids in meta.properties"
             : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
-        return facts(table).filter(facts -> facts.check().fails()).findFirst().flatMap(ClusterIdWords::why)
-            .or(() -> Optional.of(otherwise));
+        return table.rows().stream().filter(row -> row.facts().filter(facts -> facts.check().fails()).isPresent()).findFirst()
+            .flatMap(ClusterIdWords::why).or(() -> Optional.of(otherwise));
+    }
+
+    /** Whether the check is undecided although the log is there. */
+    private static boolean isOpen(QuorumRow.Facts facts) {
+        return facts.check() == ClusterIdCheck.UNKNOWN && (facts.mayBeRequired() || facts.clusterId().isPresent());
     }
 
     private static Stream<QuorumRow.Facts> facts(QuorumTable table) {
@@ -79,14 +86,18 @@ public final class ClusterIdWords {
     }
 
     /** Why the check fails or is undecided in a row. */
-    static Optional<String> why(QuorumRow.Facts facts) {
+    static Optional<String> why(QuorumRow row) {
+        QuorumRow.Facts facts = row.facts().orElseThrow();
+        String notShown = facts.clusterId().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN;
         return switch (facts.check()) {
             case MISSING -> Optional.of("the metadata.version requires a cluster id record, and there is none");
-            case DIFFERS -> Optional.of("the recorded cluster id differs from that of a node or of an earlier record");
+            case DIFFERS -> Optional.of(row.lacksIdOfVoter() ? whyBroken("M15")
+                : "the recorded cluster id differs from that of a node or of an earlier record");
             case PREMATURE -> Optional.of(whyBroken("M13"));
-            case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? NOT_SHOWN
+            case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? notShown
                 : Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow()));
-            case NOT_REQUIRED, MATCHES, RECORDED -> Optional.empty();
+            case RECORDED -> Optional.of("there is no meta.properties to compare the recorded cluster id with");
+            case NOT_REQUIRED, MATCHES -> Optional.empty();
         };
     }
 

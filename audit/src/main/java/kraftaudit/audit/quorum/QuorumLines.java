@@ -65,14 +65,20 @@ public final class QuorumLines {
         aside.sort(Comparator.comparingLong(Transition::offset));
         List<QuorumLine> lines = new ArrayList<>();
         for (QuorumRow row : rows) {
-            long first = row.first().orElse(row.place() == QuorumRow.Place.AFTER_LOG ? Long.MAX_VALUE : -1);
-            while (!aside.isEmpty() && aside.get(0).offset() < first) {
+            while (!aside.isEmpty() && isBefore(aside.get(0), row)) {
                 lines.add(line(aside.remove(0)));
             }
             lines.add(line(row));
         }
         aside.forEach(change -> lines.add(line(change)));
         return lines;
+    }
+
+    /** A later leader can write at lower offsets than a lost change had. */
+    private static boolean isBefore(Transition lost, QuorumRow row) {
+        long first = row.first().orElse(row.place() == QuorumRow.Place.AFTER_LOG ? Long.MAX_VALUE : -1);
+        return lost.offset() < first || row.facts().stream()
+            .anyMatch(facts -> facts.voters().branch().held().epochAt(first - 1).orElse(-1) > lost.appended().epoch());
     }
 
     private QuorumLine line(QuorumRow row) {
@@ -103,7 +109,8 @@ public final class QuorumLines {
         if (voters.span().from() == highWatermark) {
             changes.stream().filter(change -> voters.span().record().filter(by -> by.offset() == change.offset()
                     && by.epoch() == change.appended().epoch() && by.offset() + 1 == highWatermark).isPresent())
-                .findFirst().map(QuorumLines::words).filter(words -> !words.isEmpty()).ifPresent(news::add);
+                .findFirst().map(change -> words(change, voters.reached() == Status.PROVEN)).filter(words -> !words.isEmpty())
+                .ifPresent(news::add);
         }
         if (voters.ids().isEmpty() && !voters.span().why().isEmpty()) {
             news.add(voters.span().why());
@@ -121,7 +128,7 @@ public final class QuorumLines {
     }
 
     private QuorumLine line(Transition change) {
-        String what = words(change);
+        String what = words(change, false);
         return new QuorumLine(change.appended().timestamp(), Optional.empty(), Optional.of(change), "",
             (what.isEmpty() ? "a voters record" : what) + " at offset " + Names.number(change.offset()) + "; " + successor(change)
                 + " without it", "LOST", "", "");
@@ -132,8 +139,8 @@ public final class QuorumLines {
             .map(leader -> "controller " + leader.id() + " took over").orElse("the quorum went on");
     }
 
-    /** Only a change that is proven is told as done. Empty for a record that repeats the voters. */
-    private static String words(Transition change) {
+    /** Only a change that a high watermark passed is told as done. Empty for a record that repeats the voters. */
+    private static String words(Transition change, boolean done) {
         if (change.change() instanceof Transition.KRaftVersion level) {
             return "kraft.version " + level.after();
         }
@@ -146,7 +153,6 @@ public final class QuorumLines {
             return voters.formatted() || voters.knownFirst() && voters.before().isEmpty() ? "first record of the voters" : "";
         }
         VoterDifference difference = changed.get();
-        boolean done = change.status() == Status.PROVEN;
         List<String> parts = new ArrayList<>();
         part(parts, done ? "added " : "adding ", difference.added().stream());
         part(parts, done ? "removed " : "removing ", difference.removed().stream());

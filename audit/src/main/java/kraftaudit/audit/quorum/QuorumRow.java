@@ -42,7 +42,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         ClusterIdCheck check, Profile profile) {
         /** Whether the check is undecided because it is not settled which level requires the record. */
         boolean mayBeRequired() {
-            return level.isPresent() && required.isEmpty();
+            return level.isPresent() && required.isEmpty() && clusterId.isEmpty();
         }
     }
 
@@ -71,7 +71,12 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         };
     }
 
-    /** The broken rules about the voters (V) or about the cluster id (M). */
+    /** Whether the recorded id only differs in that a voter has none. */
+    boolean lacksIdOfVoter() {
+        return brokenRules.contains("M15") && !brokenRules.contains("M12") && !brokenRules.contains("M14");
+    }
+
+    /** The broken rules about elections (E), the voters (V) or the cluster id (M). */
     List<String> brokenRules(Family family) {
         return brokenRules.stream().filter(id -> id.startsWith(family.name())).toList();
     }

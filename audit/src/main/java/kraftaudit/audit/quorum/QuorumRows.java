@@ -21,6 +21,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
 import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Event;
@@ -166,6 +167,12 @@ final class QuorumRows {
         if (required.equals(Optional.of(false)) && !wasSupported(id)) {
             return ClusterIdCheck.PREMATURE;
         }
+        if (report.findings().stream().anyMatch(found -> found.ruleId().equals("M15") && found.severity() != Severity.NOTE)) {
+            return ClusterIdCheck.DIFFERS;
+        }
+        if (!UnnamedVoters.of(cluster).isEmpty()) {
+            return ClusterIdCheck.UNKNOWN;
+        }
         return cluster.clusterIds().isEmpty() ? ClusterIdCheck.RECORDED : ClusterIdCheck.MATCHES;
     }
 
@@ -212,7 +219,8 @@ final class QuorumRows {
             case "M13" -> facts.check() == ClusterIdCheck.PREMATURE;
             case "M15" -> facts.clusterId().isPresent() && finding.severity() != Severity.NOTE;
             case "R01" -> facts.voters().disputed();
-            case "E12" -> facts.voters().actedOn().isPresent() && facts.voters().disputed();
+            case "E12" -> facts.voters().actedOn().isPresent() && finding.where().offset().stream().anyMatch(election ->
+                election < row.last().orElseThrow() && finding.where().epoch().equals(branch.held().epochAt(election)));
             default -> false;
         };
         return lasts || failsTheTable(finding) && highWatermark(finding).stream().anyMatch(row::holds);

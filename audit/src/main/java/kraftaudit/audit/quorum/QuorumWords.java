@@ -11,6 +11,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -43,10 +44,12 @@ public final class QuorumWords {
         }
         if (!facts.voters().votersAreKnown()) {
             reasons.add(whyVotersAreOpen(facts.voters()));
+        } else if (facts.voters().isOnlyDurable()) {
+            reasons.add("these records can no longer be lost, but the copies do not prove that the high watermark got this far");
         } else if (facts.voters().reached() == Status.UNPROVEN) {
             reasons.add("these were the voters if the high watermark got this far, which the copies do not prove");
         }
-        ClusterIdWords.why(facts).ifPresent(reasons::add);
+        ClusterIdWords.why(row).ifPresent(reasons::add);
         if (!row.brokenRules().isEmpty()) {
             reasons.add(row.brokenRules().size() == 1 ? "rule " + row.brokenRules().get(0) + " is broken"
                 : "rules " + English.and(row.brokenRules()) + " are broken");
@@ -83,10 +86,35 @@ public final class QuorumWords {
             : voters(answer.span()) + " (" + terms(answer) + ")";
     }
 
+    /** The same for a time. If the voters were committed by then, it does not matter how far the high watermark had got. */
+    public static String answer(AnswerThen then) {
+        VoterAnswer latest = then.latest();
+        String proof = proof(latest);
+        if (then.isOpen()) {
+            proof = "if their record was committed by then";
+        } else if (latest.span().source() != VoterSource.STATIC) {
+            proof = then.earliest().map(QuorumWords::proof).orElse(proof);
+        }
+        return voters(latest.span()) + " (" + terms(latest, proof) + ")";
+    }
+
+    /** How far the high watermark had got at a time, as a sentence. */
+    public static String bounds(AnswerThen then) {
+        String atMost = "The high watermark was at most " + Names.number(then.atMost()) + ", where the copied log ended then. ";
+        return atMost + then.earliest().map(earliest -> "The records until then prove " + Names.number(then.atLeast())
+            + (then.isOpen() ? ", where the voters were " + voters(earliest.span()) : "") + ".")
+            .orElse("The records until then prove none.");
+    }
+
     /** How far the voters of an answer are proven, or why they are unknown. */
     public static String terms(VoterAnswer answer) {
+        boolean durable = answer.isOnlyDurable() && !answer.assumed();
+        return terms(answer, durable ? "can no longer be lost, but not proven reached" : proof(answer));
+    }
+
+    private static String terms(VoterAnswer answer, String proof) {
         List<String> terms = new ArrayList<>(answer.disputed() ? List.of("split") : List.of());
-        terms.add(answer.ids().isEmpty() ? answer.span().why() : proof(answer));
+        terms.add(answer.ids().isEmpty() ? answer.span().why() : proof);
         actedOn(answer).ifPresent(terms::add);
         return String.join("; ", terms);
     }
@@ -136,12 +164,17 @@ public final class QuorumWords {
         if (answer.disputed()) {
             return answer.reached() == Status.PROVEN ? "SPLIT" : "SPLIT, if reached";
         }
-        return row.brokenRules(Family.V).isEmpty() ? proof(answer) : "FAILS " + English.list(row.brokenRules(Family.V));
+        List<String> broken = Stream.of(Family.E, Family.V).flatMap(family -> row.brokenRules(family).stream()).toList();
+        return broken.isEmpty() ? proof(answer) : "FAILS " + English.list(broken);
     }
 
     private static String proof(VoterAnswer answer) {
-        if (answer.reached() != Status.PROVEN) {
-            return answer.reached() == Status.LOST ? "LOST" : "if it was reached";
+        if (answer.reached() == Status.LOST) {
+            return "LOST";
+        } else if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
+            return "by the settings, if reached";
+        } else if (answer.reached() == Status.UNPROVEN) {
+            return answer.isOnlyDurable() ? "cannot be lost" : "if it was reached";
         } else if (answer.bootstrap() || isFormatted(answer.span())) {
             return "as formatted";
         } else if (answer.span().source() == VoterSource.STATIC) {
@@ -173,7 +206,7 @@ public final class QuorumWords {
             case UNDECIDED -> row.facts().isEmpty() ? "not examined" : "undecided";
             case FAIL -> switch (row.facts().orElseThrow().check()) {
                 case MISSING -> "FAILS: missing";
-                case DIFFERS -> "FAILS: differs";
+                case DIFFERS -> row.lacksIdOfVoter() ? "FAILS M15" : "FAILS: differs";
                 case PREMATURE -> "FAILS: too early";
                 default -> "FAILS " + English.list(row.brokenRules(Family.M));
             };
@@ -187,7 +220,9 @@ public final class QuorumWords {
         }
         long end = main.held().endOffset();
         String ofAll = main.provenEnd() <= end ? " of " + Names.number(end) : "";
-        return "The log is proven up to high watermark " + Names.number(main.provenEnd()) + ofAll
+        String reached = main.exposedEnd() == main.provenEnd() ? ""
+            : " (" + (main.exposedEnd() == 0 ? "none" : Names.number(main.exposedEnd())) + " is known to have been reached)";
+        return "The log is proven up to high watermark " + Names.number(main.provenEnd()) + ofAll + reached
             + (main.undecidedBeforeGaps().isEmpty() ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
@@ -61,7 +62,7 @@ public final class DescribeText {
                 page.blank();
             }
             if (part != Part.REPLICATION) {
-                status(page, cluster, answer);
+                status(page, described, answer);
             }
             if (part == Part.BOTH) {
                 page.blank();
@@ -92,7 +93,8 @@ public final class DescribeText {
 
     // ---- --status ----
 
-    private static void status(Page page, CaptureHistory cluster, Description answer) {
+    private static void status(Page page, Described described, Description answer) {
+        CaptureHistory cluster = described.cluster();
         field(page, "ClusterId", cluster.clusterIds().isEmpty() ? UNKNOWN : String.join(", ", cluster.clusterIds()));
         boolean between = answer.asked().isEmpty() && answer.logEndOffset().isEmpty();
         field(page, "LeaderId", answer.leader().map(l -> Integer.toString(l.id()))
@@ -100,8 +102,9 @@ public final class DescribeText {
         field(page, "LeaderEpoch", answer.leaderEpoch().isPresent() ? Integer.toString(answer.leaderEpoch().getAsInt())
             : UNKNOWN);
         boolean inferred = answer.asked().isEmpty() && answer.answered().isPresent();
-        boolean open = answer.asked().isPresent() && answer.status().orElse(Status.PROVEN) != Status.PROVEN;
-        field(page, "HighWatermark", text(answer.answered()) + (open ? " (if it was reached)" : "")
+        boolean open = answer.asked().isPresent() && answer.highWatermark() > 0 && !answer.exposed();
+        String condition = described.ofTime() ? " (at most)" : " (if it was reached)";
+        field(page, "HighWatermark", text(answer.answered()) + (open ? condition : "")
             + (inferred ? " (at least; Kafka stores none, so the live one can be higher)" : ""));
         field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
         field(page, "MaxFollowerLagTimeMs", UNKNOWN);
@@ -189,8 +192,11 @@ public final class DescribeText {
 
     private static void basis(Page page, Description answer, Described described) {
         page.heading("What this rests on");
-        highWatermark(page, answer);
-        committed(page, answer, described.cluster());
+        Watermarks watermarks = new Watermarks(described.cluster(), branch(described.cluster(), answer));
+        Optional<AnswerThen> then = described.ofTime() ? watermarks.whileLogEndedAt(answer.highWatermark()) : Optional.empty();
+        then.ifPresentOrElse(known -> page.line(2, 6, QuorumWords.bounds(known)), () -> highWatermark(page, answer));
+        committed(page, answer, watermarks.atOrOnMain(answer.highWatermark())
+            .map(at -> then.map(QuorumWords::answer).orElseGet(() -> QuorumWords.answer(at)) + source(at.span())));
         page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
             .orElse(UNKNOWN) + " (" + answer.current().source() + ")" + answer.pendingDifference().filter(d -> !d.isEmpty())
             .map(d -> ". A change was in progress: " + d.text() + ".").orElse(""));
@@ -219,10 +225,7 @@ public final class DescribeText {
         shownFor(answer).forEach(p -> page.line(6, 8, p.kind() + ": " + ProofText.shownBy(p)));
     }
 
-    private static void committed(Page page, Description answer, CaptureHistory cluster) {
-        Optional<String> voters = Stream.of(branch(cluster, answer), cluster.main().orElseThrow())
-            .flatMap(branch -> new Watermarks(cluster, branch).at(answer.highWatermark()).stream()).findFirst()
-            .map(at -> QuorumWords.answer(at) + source(at.span()));
+    private static void committed(Page page, Description answer, Optional<String> voters) {
         if (answer.committed() instanceof Description.Empty empty) {
             page.line(2, 6, "No committed voters are shown, because " + empty.why() + ".");
             voters.filter(any -> answer.asked().isEmpty() && answer.highWatermark() > 0).ifPresent(before ->

@@ -153,7 +153,7 @@ public final class Documents {
     /**
      * Committed voters for high watermarks from {@code highWatermarkFrom} to {@code highWatermarkTo}, both inclusive; {@code
      * heldBy} are the copies that hold the record or checkpoint where the span begins, and {@code assumptions} what the set
-     * assumes apart from its proofs.
+     * assumes apart from its proofs. Both high watermarks are -1 if the status is LOST.
      */
     public record SpanDocument(long highWatermarkFrom, long highWatermarkTo, Optional<String> status, List<String> proof,
         String source, OptionalLong votersOffset, OptionalInt votersEpoch, Optional<String> votersTimestamp,
@@ -306,8 +306,8 @@ public final class Documents {
         Optional<Cause> record = span.record();
         boolean recorded = span.source() == VoterSource.VOTERS_RECORD || span.source() == VoterSource.CHECKPOINT;
         Optional<Cause> shown = record.filter(r -> recorded);
-        return new SpanDocument(span.from(), span.to(), span.status().map(Enum::name),
-            span.proofs().stream().map(Enum::name).toList(), span.source().name(),
+        return new SpanDocument(Words.highWatermark(span, span.from()), Words.highWatermark(span, span.to()),
+            span.status().map(Enum::name), span.proofs().stream().map(Enum::name).toList(), span.source().name(),
             shown.map(r -> OptionalLong.of(r.offset())).orElse(OptionalLong.empty()),
             shown.map(r -> OptionalInt.of(r.epoch())).orElse(OptionalInt.empty()), shown.flatMap(r -> Times.iso(r.timestamp())),
             record.filter(r -> !r.place().file().isEmpty()).map(r -> place(r.place())), span.kraftVersion(),

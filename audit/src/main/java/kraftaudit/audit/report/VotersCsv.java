@@ -49,7 +49,7 @@ public final class VotersCsv {
 
     private static void rows(Cells cells, CaptureHistory cluster, Branch branch, List<VoterSpan> spans) {
         Watermarks watermarks = new Watermarks(cluster, branch);
-        spans.forEach(span -> rows(cells, cluster, span, watermarks.provenTo(span)));
+        spans.forEach(span -> rows(cells, cluster, span, watermarks.reachedTo(span)));
     }
 
     private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span, OptionalLong provenTo) {
@@ -69,7 +69,8 @@ public final class VotersCsv {
     private static Cells head(Cells cells, String clusterId, VoterSpan span) {
         boolean recorded = span.source() == VoterSource.VOTERS_RECORD || span.source() == VoterSource.CHECKPOINT;
         Optional<Cause> record = span.record().filter(r -> recorded);
-        cells.text(clusterId).number(span.from()).number(span.to()).text(span.status().map(Enum::name))
+        cells.text(clusterId).number(Words.highWatermark(span, span.from())).number(Words.highWatermark(span, span.to()))
+            .text(span.status().map(Enum::name))
             .text(String.join(";", span.proofs().stream().map(Enum::name).toList())).text(span.source().name());
         record.ifPresentOrElse(r -> cells.number(r.offset()).number(r.epoch()).time(r.timestamp()), () -> cells.empty(3));
         return cells.number(span.kraftVersion());

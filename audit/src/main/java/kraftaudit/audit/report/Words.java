@@ -28,6 +28,7 @@ import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.event.Place;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -157,7 +158,12 @@ public final class Words {
     /** All spans of a branch, or only the one that covers a high watermark. */
     static List<VoterSpan> spans(CaptureHistory cluster, Branch branch, OptionalLong at) {
         Watermarks watermarks = new Watermarks(cluster, branch);
-        return at.isEmpty() ? watermarks.spans() : watermarks.spanAt(at.getAsLong()).stream().toList();
+        return at.isEmpty() ? watermarks.rows() : watermarks.rowAt(at.getAsLong()).stream().toList();
+    }
+
+    /** A bound of a span. Lost voters never had a high watermark, which is -1 as in Kafka: programs expect a number. */
+    static long highWatermark(VoterSpan span, long bound) {
+        return span.status().equals(Optional.of(Status.LOST)) ? -1 : bound;
     }
 
     /** Every file that was seen and not used, by name. */

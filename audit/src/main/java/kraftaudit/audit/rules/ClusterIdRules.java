@@ -22,6 +22,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
@@ -143,6 +144,9 @@ final class ClusterIdRules {
                     votes ? "none, but this controller is a voter and can lead"
                     : "none in version " + file.get().value().orElseThrow().version());
             }
+        }
+        if (input.cluster().recordsClusterId() && !UnnamedVoters.of(input.cluster()).isEmpty()) {
+            verdict.undecided(UnnamedVoters.WHY_UNDECIDED);
         }
         verdict.otherwise("no copy's log holds a cluster id");
     }

@@ -21,16 +21,14 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
-import kraftaudit.audit.answers.Copies;
+import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.DirectoryScan;
-import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.PartitionMetadata;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 
 /** I: identity files and the other small files beside the log. */
@@ -120,7 +118,7 @@ final class IdentityRules {
         for (CopyHistory copy : input.cluster().copies()) {
             boolean entries = copy.scan().leaderEpochs().filter(r -> r.value().isEmpty() || !r.value().get().starts().isEmpty())
                 .isPresent();
-            if (!entries && isDirectory(copy.scan()) && !copy.held().isEmpty()
+            if (!entries && copy.scan().isFolder() && !copy.held().isEmpty()
                 && !failed(copy.scan(), "leader-epoch-checkpoint")) {
                 verdict.examined();
                 verdict.broken(NOTE, copy.scan().leaderEpochs().map(r -> Where.file(copy.id().name(), r.file()))
@@ -135,7 +133,7 @@ final class IdentityRules {
         readings(input, verdict, DirectoryScan::partitionMetadata, NOTE, "single files were given");
         for (CopyHistory copy : input.cluster().copies()) {
             Optional<FileReading<PartitionMetadata>> reading = copy.scan().partitionMetadata();
-            if (reading.isEmpty() && isDirectory(copy.scan()) && !copy.held().isEmpty()
+            if (reading.isEmpty() && copy.scan().isFolder() && !copy.held().isEmpty()
                 && !failed(copy.scan(), "partition.metadata")) {
                 verdict.examined();
                 verdict.broken(Where.copy(copy.id().name()), "partition.metadata",
@@ -153,14 +151,9 @@ final class IdentityRules {
     }
 
     /** Whether this is a directory, and not a single file that was given alone. */
-    private static boolean isDirectory(DirectoryScan scan) {
-        return scan.directory().files().stream().filter(f -> f.kind().used()).count() > 1
-            || scan.directory().files().stream().anyMatch(file -> file.name().contains(CaptureFinder.METADATA_FOLDER + "/"));
-    }
-
     private static void hasIdentity(ClusterInput input, Verdict verdict) {
         for (CopyHistory copy : input.cluster().copies()) {
-            if (!isDirectory(copy.scan()) || failed(copy.scan(), "meta.properties")) {
+            if (!copy.scan().isFolder() || failed(copy.scan(), "meta.properties")) {
                 continue;
             }
             verdict.examined();
@@ -170,7 +163,7 @@ final class IdentityRules {
             if (!input.cluster().recordsClusterId()) {
                 verdict.broken(Where.copy(copy.id().name()), "meta.properties", "a file that names node and directory",
                     "no such file: the copy is named after its folder, and rules that need its node id are undecided");
-            } else if (mayBeAVoter(input.cluster(), copy)) {
+            } else if (UnnamedVoters.mayBeAVoter(input.cluster(), copy)) {
                 verdict.broken(Where.copy(copy.id().name()), "meta.properties", "a file that names node, directory and cluster",
                     "no such file: KIP-1262 lets a broker or an observer start without it, but this may be the log of a voter");
             } else {
@@ -181,19 +174,13 @@ final class IdentityRules {
         verdict.otherwise("single files were given");
     }
 
-    /** Without an id, a copy is only known to be no voter's if it was never formatted, or all voters have other copies. */
-    private static boolean mayBeAVoter(CaptureHistory cluster, CopyHistory copy) {
-        return !copy.bootstraps().isEmpty() && cluster.main().flatMap(Branch::lastVoters)
-            .filter(set -> set.voters().stream().noneMatch(voter -> Copies.of(cluster, voter).isEmpty())).isEmpty();
-    }
-
     private static boolean failed(DirectoryScan scan, String name) {
         return scan.unread().stream().anyMatch(failure -> failure.file().ownName().equals(name));
     }
 
     private static void hasQuorumState(ClusterInput input, Verdict verdict) {
         for (CopyHistory copy : input.cluster().copies()) {
-            if (!isDirectory(copy.scan()) || copy.held().isEmpty() || failed(copy.scan(), "quorum-state")) {
+            if (!copy.scan().isFolder() || copy.held().isEmpty() || failed(copy.scan(), "quorum-state")) {
                 continue;
             }
             verdict.examined();

@@ -1,7 +1,9 @@
 package kraftaudit.audit.voters;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.English;
@@ -25,6 +27,7 @@ import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
@@ -35,20 +38,31 @@ import kraftaudit.replay.ProofKind;
 public final class QuorumText {
     private final Page page;
     private final OptionalLong at;
+    private final List<AnswerThen> then;
     private final boolean everyRow;
 
     /**
      * @param at       the one high watermark that was asked for
+     * @param then     the answers of the branches, if it was asked for by a time
      * @param everyRow whether a new metadata.version begins a line of its own
      */
-    public QuorumText(Style style, OptionalLong at, boolean everyRow) {
+    public QuorumText(Style style, OptionalLong at, List<AnswerThen> then, boolean everyRow) {
         page = new Page(style);
         this.at = at;
+        this.then = then;
         this.everyRow = everyRow;
     }
 
+    /** A line for each rule that makes {@code --fail-on} fail. Not every such rule fails a row. */
+    public static List<String> whyItFails(List<Finding> failing) {
+        Map<String, String> byRule = new LinkedHashMap<>();
+        failing.forEach(finding -> byRule.putIfAbsent(finding.ruleId(),
+            "--fail-on: " + finding.severity() + " " + finding.ruleId() + " " + finding.message()));
+        return List.copyOf(byRule.values());
+    }
+
     /** @param tables each for all of its log */
-    public Page of(List<QuorumTable> tables) {
+    public Page of(List<QuorumTable> tables, List<Finding> failing) {
         for (QuorumTable table : tables) {
             if (table != tables.get(0)) {
                 page.blank();
@@ -60,6 +74,7 @@ public final class QuorumText {
             lines(table);
             doubts(table);
         }
+        whyItFails(failing).forEach(line -> page.line(0, 2, line));
         return page;
     }
 
@@ -67,7 +82,11 @@ public final class QuorumText {
         CaptureHistory cluster = table.cluster().cluster();
         List<Split> splits = Split.all(cluster);
         splits.forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
-        at.ifPresent(highWatermark -> answersAt(table, highWatermark));
+        if (then.isEmpty()) {
+            at.ifPresent(highWatermark -> answersAt(table, highWatermark));
+        }
+        then.stream().filter(answer -> cluster.branches().contains(answer.latest().branch()))
+            .forEach(answer -> answerThen(cluster, answer));
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
         if (at.isEmpty()) {
@@ -81,6 +100,18 @@ public final class QuorumText {
         cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
     }
 
+    private void answerThen(CaptureHistory cluster, AnswerThen answer) {
+        String whose = then.size() > 1 ? ", " + QuorumWords.whose(cluster, answer.latest().branch()) : "";
+        page.line(0, 2, "Committed voters at that time" + whose + ": " + QuorumWords.answer(answer));
+        page.line(0, 2, QuorumWords.bounds(answer));
+        appended(answer.latest(), answer.atMost(), whose);
+    }
+
+    private void appended(VoterAnswer answer, long highWatermark, String whose) {
+        answer.appended(highWatermark).ifPresent(ids -> page.line(0, 2, "Appended voters at high watermark "
+            + Names.number(highWatermark) + whose + ": " + English.list(ids) + " (a change was in progress)"));
+    }
+
     private void answersAt(QuorumTable table, long highWatermark) {
         CaptureHistory cluster = table.cluster().cluster();
         List<QuorumRow> rows = table.at(highWatermark);
@@ -91,8 +122,7 @@ public final class QuorumText {
                 .map(its -> ", " + QuorumWords.whose(cluster, its.branch())).orElse("");
             page.line(0, 2, "Committed voters" + where + whose + ": "
                 + answer.map(QuorumWords::answer).orElse("unknown (no copy holds the records below it)"));
-            answer.flatMap(its -> its.appended(highWatermark)).ifPresent(ids -> page.line(0, 2, "Appended voters" + where + whose
-                + ": " + English.list(ids) + " (a change was in progress)"));
+            answer.ifPresent(its -> appended(its, highWatermark, whose));
         }
     }
 

@@ -12,15 +12,25 @@ import kraftaudit.replay.VoterSpan;
  * Who the committed voters are at a high watermark of one branch, and how far that is proven.
  *
  * @param span      the voters and their source; it can cover more high watermarks than this answer does
- * @param reached   the status of the record below the high watermark. UNPROVEN: these voters, if it was reached. LOST: it never
- *                  was one, so the number is only an offset
+ * @param below     the status of the record below the high watermark. LOST: it never was one, so the number is only an offset
+ * @param exposed   whether a leader's high watermark is proven to have passed that record
  * @param disputed  whether another quorum committed other records below it
  * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
  * @param assumed   whether static voters are only known from later settings, because no copy holds the election of that epoch
  * @param actedOn   the older voters that elected the leader, if it had missed those of its own log
  */
-public record VoterAnswer(Branch branch, VoterSpan span, Status reached, boolean disputed, boolean bootstrap, boolean assumed,
-    Optional<List<Integer>> actedOn) {
+public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean exposed, boolean disputed, boolean bootstrap,
+    boolean assumed, Optional<List<Integer>> actedOn) {
+    /** Whether the high watermark got this far. UNPROVEN: these voters, if it did. */
+    public Status reached() {
+        return isOnlyDurable() ? Status.UNPROVEN : below;
+    }
+
+    /** Whether the records can no longer be lost, although no leader is known to have committed them. A quorum can stall so. */
+    public boolean isOnlyDurable() {
+        return below == Status.PROVEN && !exposed;
+    }
+
     /** Node ids, ascending; empty if the voters are unknown. */
     public Optional<List<Integer>> ids() {
         return span.voters().map(set -> List.copyOf(set.ids()));
@@ -28,17 +38,17 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status reached, boolean
 
     /** Whether the record of the voters is proven, or they are the known settings of a static quorum. */
     public boolean votersAreKnown() {
-        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN && reached != Status.LOST;
+        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN && below != Status.LOST;
     }
 
-    /** Whether these were the cluster's committed voters, without any condition. */
+    /** Whether the cluster can never have other committed voters at this high watermark. */
     public boolean isProven() {
-        return votersAreKnown() && reached == Status.PROVEN && !disputed;
+        return votersAreKnown() && below == Status.PROVEN && !disputed;
     }
 
-    /** The weaker of the proofs for the voters record and for the high watermark; empty if no record has the voters. */
+    /** The weaker of the proofs for the voters record and for the one below the high watermark; empty if no record has them. */
     public Optional<Status> status() {
-        return span.status().map(ofRecord -> reached == Status.PROVEN || ofRecord == Status.LOST ? ofRecord : reached);
+        return span.status().map(ofRecord -> below == Status.PROVEN || ofRecord == Status.LOST ? ofRecord : below);
     }
 
     /** The span, cut to high watermarks that have this answer and with no more than their proof. */

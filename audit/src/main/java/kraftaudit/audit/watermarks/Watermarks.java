@@ -1,5 +1,7 @@
 package kraftaudit.audit.watermarks;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,19 +16,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.VoterKey;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.LogClock;
 import kraftaudit.replay.MinorityLeader;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 
 /** The {@link VoterAnswer} for every high watermark of one branch. */
 public final class Watermarks {
+    private static final Set<ProofKind> BY_RECORDS = Set.of(ProofKind.EPOCH_DATA, ProofKind.LATER_CHANGE, ProofKind.BROKER_EVENT);
+
     private final CaptureHistory cluster;
     private final Branch branch;
     private final NavigableMap<Long, VoterSpan> spans = new TreeMap<>();
@@ -56,21 +62,63 @@ public final class Watermarks {
         return cluster.branches().stream().flatMap(branch -> new Watermarks(cluster, branch).at(highWatermark).stream()).toList();
     }
 
+    /** The same for a time, at which the main branch ended at {@code mainEnd}. Each side of a split has its own end. */
+    public static List<AnswerThen> atTime(CaptureHistory cluster, long time, long mainEnd) throws IOException {
+        List<AnswerThen> answers = new ArrayList<>();
+        for (Branch branch : cluster.branches()) {
+            Watermarks watermarks = new Watermarks(cluster, branch);
+            watermarks.whileLogEndedAt(branch.isMain() ? mainEnd : watermarks.endAt(time)).ifPresent(answers::add);
+        }
+        return answers;
+    }
+
     /** Empty beyond the end of the branch, and up to its fork. */
     public Optional<VoterAnswer> at(long highWatermark) {
         return Optional.ofNullable(spans.floorEntry(highWatermark)).map(Map.Entry::getValue)
             .filter(span -> highWatermark <= span.to())
-            .map(span -> new VoterAnswer(branch, span, reached(highWatermark), highWatermark > disputedFrom,
-                highWatermark <= firstVoters, isAssumed(span, highWatermark), actedOn(span, highWatermark)));
+            .map(span -> new VoterAnswer(branch, span, below(highWatermark), isExposed(highWatermark),
+                highWatermark > disputedFrom, highWatermark <= firstVoters, isAssumed(span, highWatermark),
+                actedOn(span, highWatermark)));
     }
 
-    private Status reached(long highWatermark) {
+    /** Up to its fork, a branch has the answers of the main one. */
+    public Optional<VoterAnswer> atOrOnMain(long highWatermark) {
+        return at(highWatermark).or(() -> new Watermarks(cluster, cluster.main().orElseThrow()).at(highWatermark));
+    }
+
+    /** Exclusive end of the records of a time, in milliseconds since 1970. The high watermark was no higher then. */
+    public long endAt(long time) throws IOException {
+        return new LogClock(cluster, branch).firstAfter(time).orElse(branch.held().endOffset());
+    }
+
+    /** What was certain while the log ended at an offset. Later records, and files such as checkpoints, do not say when. */
+    public Optional<AnswerThen> whileLogEndedAt(long end) {
+        long reached = branch.proofs().stream()
+            .filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0 && proof.shownAt() < end)
+            .mapToLong(Proof::endOffset).max().orElse(0);
+        return at(end).filter(latest -> latest.below() != Status.LOST).map(latest ->
+            new AnswerThen(reached, end, atOrOnMain(reached).filter(earliest -> reached > 0), latest));
+    }
+
+    private Status below(long highWatermark) {
         long offset = Math.max(0, highWatermark - 1);
         OptionalInt epoch = branch.held().epochAt(offset);
         if (epoch.isPresent()) {
             return branch.isProven(offset) ? Status.PROVEN : cluster.status(offset, epoch.getAsInt());
         }
         return offset < (branch.isMain() ? cluster.provenEnd() : branch.provenEnd()) ? Status.PROVEN : Status.UNPROVEN;
+    }
+
+    private boolean isExposed(long highWatermark) {
+        long offset = Math.max(0, highWatermark - 1);
+        OptionalInt epoch = branch.held().epochAt(offset);
+        if (epoch.isEmpty()) {
+            boolean checkpointAhead = branch.isMain() && cluster.provenEnd() > branch.provenEnd();
+            return offset < (checkpointAhead ? cluster.provenEnd() : branch.exposedEnd());
+        }
+        return below(highWatermark) == Status.PROVEN && cluster.branches().stream()
+            .filter(any -> any.held().epochAt(offset).equals(epoch)).flatMap(any -> any.proofsOf(offset).stream())
+            .anyMatch(proof -> proof.kind().exposed());
     }
 
     private boolean isAssumed(VoterSpan span, long highWatermark) {
@@ -109,27 +157,46 @@ public final class Watermarks {
         return answers;
     }
 
-    /** The spans of a list of the voters. A branch that is lost from its fork on has only those of its own voters records. */
+    /** The spans of the voters records. A branch that is lost from its fork on has only those of its own. */
     public List<VoterSpan> spans() {
-        boolean lost = !spans.isEmpty() && reached(spans.firstKey()) == Status.LOST;
-        return lost || branch.isMain() ? branch.spans() : cutSpans().toList();
+        return isLost() || branch.isMain() ? branch.spans() : cutSpans();
     }
 
-    /** The span of one high watermark, if it can have been one. Beyond the proof it is cut, so as to claim no more. */
-    public Optional<VoterSpan> spanAt(long highWatermark) {
-        return at(highWatermark).filter(answer -> answer.reached() != Status.LOST).map(answer -> answer.reached() == Status.PROVEN
-            ? answer.span() : cutSpans().filter(span -> highWatermark <= span.to()).findFirst().orElseThrow());
+    /** The same for a list, in which a row ends where its status does. */
+    public List<VoterSpan> rows() {
+        return isLost() ? branch.spans() : cutSpans();
     }
 
-    private Stream<VoterSpan> cutSpans() {
-        NavigableMap<Long, VoterAnswer> answers = answers();
-        return answers.entrySet().stream().map(row -> row.getValue().cut(row.getKey(),
-            Objects.requireNonNullElse(answers.higherKey(row.getKey()), last() + 1) - 1));
+    /** The row of one high watermark, if it can have been one. */
+    public Optional<VoterSpan> rowAt(long highWatermark) {
+        return at(highWatermark).filter(answer -> answer.below() != Status.LOST)
+            .flatMap(answer -> cutSpans().stream().filter(span -> highWatermark <= span.to()).findFirst());
+    }
+
+    private boolean isLost() {
+        return !spans.isEmpty() && below(spans.firstKey()) == Status.LOST;
+    }
+
+    private List<VoterSpan> cutSpans() {
+        NavigableMap<Long, VoterAnswer> rows = new TreeMap<>();
+        answers().forEach((first, answer) -> {
+            if (first == answer.span().from() || !rows.lastEntry().getValue().status().equals(answer.status())) {
+                rows.put(first, answer);
+            }
+        });
+        return rows.entrySet().stream().map(row -> row.getValue().cut(row.getKey(),
+            Objects.requireNonNullElse(rows.higherKey(row.getKey()), last() + 1) - 1)).toList();
+    }
+
+    /** The last high watermark of a span below which the log is proven. */
+    public OptionalLong provenTo(VoterSpan span) {
+        return LongStream.of(span.to(), cluster.provenEnd(), branch.provenEnd(), branch.provenEndWithin(span.from(), span.to()))
+            .filter(to -> span.from() <= to && to <= span.to() && below(to) == Status.PROVEN).max();
     }
 
     /** The last high watermark of a span that is proven to have been reached. */
-    public OptionalLong provenTo(VoterSpan span) {
-        return LongStream.of(span.to(), cluster.provenEnd(), branch.provenEnd(), branch.provenEndWithin(span.from(), span.to()))
-            .filter(to -> span.from() <= to && to <= span.to() && reached(to) == Status.PROVEN).max();
+    public OptionalLong reachedTo(VoterSpan span) {
+        return LongStream.concat(provenTo(span).stream(), branch.proofs().stream().mapToLong(Proof::endOffset))
+            .filter(to -> span.from() <= to && to <= span.to() && isExposed(to)).max();
     }
 }

@@ -50,7 +50,7 @@ class CopyTimesTest {
     void theVotersAtATimeInAGapAreUnknown() {
         String within = ask("voters --at 2026-12-21T08:00");
         assertTrue(within.contains(": unknown") && within.contains("not examined no copy holds"), within);
-        assertTrue(ask("voters --at 2026-12-21T14:00").matches("Committed voters at high watermark [0-9,]+: 1, 2, 3 .*"));
+        assertTrue(ask("voters --at 2026-12-21T14:00").matches("Committed voters at that time: 1, 2, 3 .*"));
     }
 
     @Test

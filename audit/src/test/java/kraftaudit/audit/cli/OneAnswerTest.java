@@ -19,6 +19,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.Simulated;
+import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.Describe;
@@ -30,6 +31,7 @@ import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
@@ -128,7 +130,7 @@ class OneAnswerTest {
         List<ClusterIdSpan> checks = audit.clusterIdCheck(cluster);
         List<QuorumSpan> main = spans.stream().filter(span -> span.branch().main()).toList();
         for (QuorumSpan span : main) {
-            boolean proven = span.reached() == Status.PROVEN && span.status().orElse(Status.PROVEN) == Status.PROVEN;
+            boolean proven = below(cluster, span) == Status.PROVEN && span.status().orElse(Status.PROVEN) == Status.PROVEN;
             LongStream.rangeClosed(span.first(), span.last()).forEach(h -> assertEquals(
                 span.voters().filter(ids -> proven && !span.disputed()), Optional.ofNullable(committed.get(h))));
             assertEquals(List.of(span.clusterIdCheck()), checks.stream()
@@ -149,6 +151,12 @@ class OneAnswerTest {
         }
     }
 
+    /** The status of the records, which is PROVEN too if they can only no longer be lost. */
+    private static Status below(CaptureHistory cluster, QuorumSpan span) {
+        return Watermarks.at(cluster, span.last()).stream().filter(any -> BranchName.of(any.branch()).equals(span.branch()))
+            .findFirst().orElseThrow().below();
+    }
+
     private static void assertDescribeAgrees(CaptureHistory cluster, QuorumSpan span, long h) {
         Description answer = Describe.at(cluster, h).stream().filter(any -> any.branch().equals(span.branch())).findFirst()
             .orElseThrow();
@@ -159,7 +167,8 @@ class OneAnswerTest {
             voters = Optional.of(fixed.span());
         }
         assertEquals(span.voters(), voters.flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())), "describe " + h);
-        assertEquals(span.reached(), answer.status().orElse(span.reached()), "describe " + h);
+        assertEquals(h > 0 && span.reached() == Status.PROVEN, answer.exposed(), "describe " + h);
+        assertEquals(below(cluster, span), answer.status().orElse(below(cluster, span)), "describe " + h);
         if (h == span.last() && span.appended().isPresent()) {
             assertEquals(span.appended(), answer.current().voters().map(set -> List.copyOf(set.ids())), "describe " + h);
         }
@@ -168,8 +177,7 @@ class OneAnswerTest {
     private static void assertListAgrees(CaptureInput input, List<CSVRecord> listed, QuorumSpan span, long h) throws Exception {
         List<CSVRecord> asked = new Ran(0, VotersCsv.render(input, OptionalLong.of(h), false), "").csv();
         assertTrue(inList(asked, h).contains(said(span)), () -> "voters --at " + h + ": " + asked + " for " + span);
-        assertTrue(inList(listed, h).stream().anyMatch(row -> row.voters().equals(said(span).voters())
-            && row.reached() == said(span).reached()), () -> "voters at " + h + ": " + inList(listed, h) + " for " + span);
+        assertTrue(inList(listed, h).contains(said(span)), () -> "voters at " + h + ": " + inList(listed, h) + " for " + span);
     }
 
     /** The list has a row for each voter. */

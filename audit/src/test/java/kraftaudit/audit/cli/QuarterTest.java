@@ -94,7 +94,8 @@ class QuarterTest {
 
     @Test
     void votersAreProvenOnBothSidesOfTheGap() throws Exception {
-        assertEquals(List.of("PROVEN 1", "PROVEN 2", "PROVEN 3", " ", "PROVEN 1", "PROVEN 2", "PROVEN 3"),
+        assertEquals(List.of("PROVEN 1", "PROVEN 2", "PROVEN 3", "UNPROVEN 1", "UNPROVEN 2", "UNPROVEN 3", " ",
+            "PROVEN 1", "PROVEN 2", "PROVEN 3"),
             table("quarter/voters.csv").stream().map(row -> row.get("status") + " " + row.get("voter_id")).toList());
         assertEquals(List.of("1, 2, 3", "", "1, 2, 3"), column(table("quarter/coverage.csv"), "voters"));
     }

@@ -8,13 +8,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.answers.Readiness;
+import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Status;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
+import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The edges of the two questions. Times, high watermarks and voters are those of the live quorum, in each sample's about.md. */
 class WatermarkCasesTest {
+    /**
+     * Kafka 4.4.0 with voters 1, 2 and 3. With controller 3 down, 2 was removed at 09:53:23 by the record at offset 295. The live
+     * high watermark stayed at 295 until 3 came back at 09:53:58. "stalled" was copied before that, and "later" after it.
+     */
+    private static final Path STALLED_REMOVAL = Path.of("src/test/resources/stalled-removal.tar.xz");
+
     @TempDir
     Path folder;
 
@@ -39,11 +53,95 @@ class WatermarkCasesTest {
         }
     }
 
+    private Path stalledRemoval(String capture) throws Exception {
+        Captures.unpack(STALLED_REMOVAL, folder);
+        return folder.resolve(capture);
+    }
+
+    @Test
+    void aChangeThatCannotBeLostNeedNotHaveBeenCommitted() throws Exception {
+        String stalled = stalledRemoval("stalled").toString();
+        CSVRecord row = Ran.run("voters", "--stopped", "--table", "--at=296", "--format=csv", stalled).csv().get(0);
+        assertEquals(List.of("1;3", "PROVEN", "UNPROVEN"), Stream.of("committed_voters", "status", "reached").map(row::get)
+            .toList());
+        assertEquals("", Ran.run("voters", "--stopped", "--at=296", "--format=csv", stalled).csv().get(0).get("proven_to"));
+        String first = Ran.run("voters", "--stopped", stalled).lines().get(0);
+        assertTrue(first.contains("can no longer be lost") && !first.contains("(proven"), first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"09:53:10, 267, false", "09:53:30, 295, true", "09:54:02, 341, false"})
+    void aLaterProofSaysNothingOfAnEarlierTime(String time, long live, boolean open) throws Exception {
+        String later = stalledRemoval("later").toString();
+        JsonNode answer = Ran.run("describe", "--format=json", "--at", time, later).json().at("/clusters/0/answers/0");
+        assertTrue(answer.get("exposedEnd").asLong() <= live && live <= answer.get("highWatermark").asLong(), answer::toString);
+        assertFalse(answer.get("exposed").asBoolean());
+        for (String command : List.of("voters", "describe")) {
+            assertEquals(open, Ran.run(command, "--at", time, later).out().contains("1, 3 (if their record"), command);
+        }
+        assertEquals(open, Ran.run("voters", "--format=csv", "--at", time, later).err().contains("1, 2, 3"));
+    }
+
+    @Test
+    void aLeaderWithoutAMajorityFailsWithoutTheOtherSide() throws Exception {
+        for (String node : List.of("node1", "node2")) {
+            Samples.copy(Samples.folder("split-quorum").resolve(node), folder.resolve(node));
+        }
+        assertEquals(List.of("PASS"), cells(folder, 688, "result broken_rules"));
+        assertEquals(List.of("FAIL E12"), cells(folder, 689, "result broken_rules"));
+        assertEquals(List.of("FAIL E12"), cells(folder, 1149, "result broken_rules"));
+        Ran text = Ran.run("voters", "--fail-on=irregular", folder.toString());
+        assertEquals(1, text.code());
+        assertTrue(text.out().contains("VIOLATION E12"));
+        assertTrue(Ran.run("voters", "--fail-on=irregular", "--format=json", folder.toString()).err().contains("VIOLATION E12"));
+    }
+
+    @Test
+    void theListEndsARowWithItsProofAndGivesLostVotersNoHighWatermark() throws Exception {
+        String sample = Samples.folder("lost-voter-change").toString();
+        List<String> expected = List.of("0 2 UNPROVEN -1", "3 43 PROVEN 2", "44 46 PROVEN 43", "47 69 PROVEN 46",
+            "70 70 UNPROVEN 46", "-1 -1 LOST 54");
+        assertEquals(expected, Ran.run("voters", "--format=csv", sample).csv().stream().map(row ->
+            Stream.of("high_watermark_from", "high_watermark_to", "status", "voters_offset").map(row::get)
+                .collect(Collectors.joining(" "))).distinct().toList());
+        assertEquals(expected, Ran.run("voters", "--format=json", sample).json().findValues("committedVoters").stream()
+            .flatMap(JsonNode::valueStream).map(row -> Stream.of("highWatermarkFrom", "highWatermarkTo", "status", "votersOffset")
+                .map(field -> row.get(field).asText()).collect(Collectors.joining(" "))).toList());
+    }
+
+    @Test
+    void assumedVotersKeepTheirCaveatBeyondTheProof() throws Exception {
+        try (KraftAudit audit = KraftAudit.read(Samples.folder("static-resized"))) {
+            VoterAnswer known = Watermarks.at(audit.clusters().get(0), 40).get(0);
+            for (Status below : List.of(Status.PROVEN, Status.UNPROVEN)) {
+                assertTrue(QuorumWords.answer(new VoterAnswer(known.branch(), known.span(), below, false, false, false, true,
+                    Optional.empty())).contains("by the settings"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\0\0\0", "no file"})
+    void aVoterWithoutAReadableClusterIdLeavesTheCheckUndecided(String content) throws Exception {
+        Samples.copy(Samples.folder("cluster-id-at-format").resolve("node1"), folder.resolve("node1"));
+        Files.delete(folder.resolve("node1/meta.properties"));
+        if (!content.equals("no file")) {
+            Files.writeString(folder.resolve("node1/meta.properties"), content);
+        }
+        assertEquals(List.of("UNKNOWN UNDECIDED"), cells(folder, 20, "cluster_id_check result"));
+        try (KraftAudit audit = KraftAudit.read(folder)) {
+            assertEquals(Readiness.State.UNKNOWN, audit.answers().clusters().get(0).kip1262().state());
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"8, 1", "11, 1", "15, 1;2;3", "40, 1;2;3", "46, 1;2", "48, 1;2"})
     void aStaticQuorumHasTheVotersOfItsTime(long highWatermark, String voters) throws Exception {
-        assertEquals(List.of(voters + " PROVEN PASS"),
-            cells(Samples.folder("static-resized"), highWatermark, "committed_voters reached result"));
+        assertEquals(List.of(voters + " PASS"),
+            cells(Samples.folder("static-resized"), highWatermark, "committed_voters result"));
+        try (KraftAudit audit = KraftAudit.read(Samples.folder("static-resized"))) {
+            assertTrue(audit.committedVoters(audit.clusters().get(0), highWatermark).isPresent());
+        }
     }
 
     @Test
@@ -57,7 +155,7 @@ class WatermarkCasesTest {
     @Test
     void eachSideOfASplitHasItsAnswer() throws Exception {
         String columns = "branch committed_voters reached broken_rules leader_acted_on";
-        assertEquals(List.of("node3;node4;node5 1;2;3;4;5 PROVEN R01", "node1;node2 1;2;3;4;5 PROVEN E12;R01 1;2;3"),
+        assertEquals(List.of("node3;node4;node5 1;2;3;4;5 UNPROVEN R01", "node1;node2 1;2;3;4;5 PROVEN E12;R01 1;2;3"),
             cells(Samples.folder("split-quorum"), 689, columns));
         assertEquals(List.of("node1;node2 1;2;3;4;5 UNPROVEN E12;R01 1;2;3"),
             cells(Samples.folder("split-quorum"), 1000, columns));
@@ -65,7 +163,7 @@ class WatermarkCasesTest {
 
     @ParameterizedTest
     @CsvSource({"night-of-trouble, 470, 1;2;3 UNPROVEN UNPROVEN PASS", "lost-voter-change, 1, 1 UNPROVEN PROVEN PASS",
-        "lost-voter-change, 46, 1;2 PROVEN PROVEN PASS 1;2;3", "lost-voter-change, 55, 1;2;3 PROVEN PROVEN PASS",
+        "lost-voter-change, 46, 1;2 PROVEN PROVEN PASS 1;2;3", "lost-voter-change, 55, 1;2;3 PROVEN UNPROVEN PASS",
         "lost-voter-change, 70, 1;2;3 UNPROVEN UNPROVEN PASS"})
     void aRowClaimsNoMoreThanItsProof(String sample, long highWatermark, String row) throws Exception {
         assertEquals(List.of(row),
@@ -94,9 +192,10 @@ class WatermarkCasesTest {
         assertEquals(code, Ran.run(arguments.toArray(String[]::new)).code());
     }
 
-    /** The second record has the shape of a ClusterIdRecord, with the text "east". */
+    /** The last two have the shape of a ClusterIdRecord, with the text "east" and with the id of something else. */
     @ParameterizedTest
-    @ValueSource(strings = {"01 1e 00 00000007 02 61 00", "01 1e 00 05 65617374 00"})
+    @ValueSource(strings = {"01 1e 00 00000007 02 61 00", "01 1e 00 05 65617374 00",
+        "01 1e 00 17 4d6b55334f4556424e5463774e544a454e444d32516b 00"})
     void anotherRecordAtOurKeyFailsNothing(String record) throws Exception {
         WrittenLog log = WrittenLog.of("lead 1 + kraft 1 + voters 1; mv 35; " + WrittenCapture.record(DataValues.hex(record)));
         log.node(WrittenCapture.ID, 1, 1).write(folder.resolve("node1"));
@@ -111,7 +210,7 @@ class WatermarkCasesTest {
         Path file = folder.resolve("node1/meta.properties");
         Files.writeString(file, Files.readString(file).replaceAll("cluster.id=.*", "")
             .replace("version=1", "version=" + version));
-        assertEquals(List.of("FAIL M15"), cells(folder, 20, "result broken_rules"));
+        assertEquals(List.of("FAIL DIFFERS M15"), cells(folder, 20, "result cluster_id_check broken_rules"));
         assertTrue(findings(folder).contains("M15 IRREGULAR"));
     }
 

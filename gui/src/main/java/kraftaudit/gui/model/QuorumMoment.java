@@ -71,7 +71,7 @@ public record QuorumMoment(long highWatermark, List<OnBranch> branches) {
         Optional<Status> appendedStatus = step.value().isEmpty() || step.cause().epoch() < 0 ? Optional.empty()
             : Optional.of(history.status(step.cause().offset(), step.cause().epoch()));
         OptionalInt epoch = h > 0 ? branch.held().epochAt(h - 1) : OptionalInt.empty();
-        Optional<Status> status = epoch.isPresent() ? Optional.of(answer.reached()) : Optional.empty();
+        Optional<Status> status = epoch.isPresent() ? Optional.of(answer.below()) : Optional.empty();
         SortedMap<String, String> levels = new TreeMap<>();
         levels.put("kraft.version", LevelLanes.kraftVersion(state.kraftVersion().at(h - 1)));
         state.features().forEach((name, steps) -> {

@@ -1,0 +1,31 @@
+package kraftaudit.audit.watermarks;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.VoterSet;
+
+/** Log directories without a readable cluster.id that may be a voter's. KIP-1262 allows that only for brokers and observers. */
+public final class UnnamedVoters {
+    public static final String WHY_UNDECIDED = "a node that may be a voter has no meta.properties with a readable cluster.id";
+
+    private UnnamedVoters() {
+    }
+
+    public static List<CopyHistory> of(CaptureHistory cluster) {
+        return cluster.series().current().stream()
+            .filter(copy -> copy.id().clusterId().isEmpty() && copy.scan().isFolder() && mayBeAVoter(cluster, copy)).toList();
+    }
+
+    /** Without an id, a copy is only known to be no voter's if it was never formatted, or all voters have other copies. */
+    public static boolean mayBeAVoter(CaptureHistory cluster, CopyHistory copy) {
+        Optional<VoterSet> voters = cluster.main().flatMap(Branch::lastVoters);
+        if (copy.id().nodeId().isPresent()) {
+            return voters.map(set -> set.hasId(copy.id().nodeId().getAsInt())).orElse(true);
+        }
+        return !copy.bootstraps().isEmpty() && voters
+            .filter(set -> set.voters().stream().noneMatch(voter -> cluster.series().copiesOf(voter).isEmpty())).isEmpty();
+    }
+}
