@@ -89,7 +89,8 @@ final class Legend extends FlowPane {
         getChildren().clear();
         sets().forEach(set -> add(Icons.sign(Look.VOTERS, palette, set), set.label().replaceFirst("}.*", "}")));
         incidents.stream().map(Overlay::look).distinct().sorted()
-            .forEach(look -> add(Icons.band(look, palette), look == Look.LEADERLESS ? "incident with outage or loss" : "incident"));
+            .forEach(look -> add(Icons.band(look, palette),
+                look == Look.LEADERLESS ? "incident with outage or loss" : "incident"));
         STRONG.keySet().stream().filter(looks::contains).forEach(look -> add(Icons.sign(look, palette), STRONG.get(look)));
         looks.stream().filter(SILENT::contains).forEach(look -> add(Icons.sign(look, palette), TimelineSvg.words(look)));
     }

@@ -18,7 +18,7 @@ final class ItemWords {
 
     static String sentence(Lane lane, Item item) {
         if (item.kind().isFinding()) {
-            return item.label().replaceFirst(" ", ", " + item.kind().words() + ": ")
+            return capital(item.kind().words()) + ": " + item.label()
                 + (item.locator().isEmpty() ? "" : " (" + item.locator().text() + ")") + ".";
         } else if (item.kind() == Kind.UNPROVEN) {
             return item.offsetTo() - item.offsetFrom() == 1 ? "The record at offset " + item.offsetFrom() + " is not proven."

@@ -88,7 +88,7 @@ class AdviceTest {
     void aTimeThatTheLogDoesNotHave() {
         String sample = Samples.folder("lost-voter-change").toString();
         assertTrue(Ran.run("timeline", "--at", "02:13", sample).flat()
-            .contains("the log goes from 2026-11-29T20:06:40.636Z to 2026-11-29T20:07:53.038Z"));
+            .contains("The log goes from 2026-11-29T20:06:40.636Z to 2026-11-29T20:07:53.038Z"));
         assertTrue(Ran.run("changes", "--at", "02:13", sample).flat()
             .contains("from 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z"));
     }
