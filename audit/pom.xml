@@ -127,6 +127,18 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The tests drive a simulation from those of replay, with types that only our own modules may see. -->
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The commit, which the version option prints; a source archive without a repository has none. Plugins for this name
            the commit of another checkout when they run in a linked worktree, or complain about a detached one. -->
       <plugin>

@@ -57,17 +57,19 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         WRITE_SCRIPT(Precondition.NONE),
         /** Stop running nodes, which the plan starts again. */
         SHUT_DOWN(Precondition.NONE),
-        /** Keep stopped controllers from starting until they have the repair. */
-        BLOCK_CONTROLLERS(Precondition.NONE),
+        /** Block stopped controllers and change their metadata logs, and save on the brokers what Kafka would discard. */
+        REPAIR_METADATA(Precondition.NONE),
         SAVE(Precondition.NONE),
         REPAIR_FILES(Precondition.NONE),
         CHANGE_SETTING(Precondition.NONE),
-        /** Add the records that let only complete replicas lead. The controllers can start again afterwards. */
-        REPAIR_METADATA(Precondition.NONE),
         /** Give the new voters the log that {@code recover} wrote. */
         PLACE_RECOVERED_LOG(Precondition.NONE),
         /** The planner adds this if the repair has to be on several disks before a start. Actions can give it more checks. */
         VERIFY(Precondition.NONE),
+        /** Let blocked controllers start again, once everything is verified. */
+        RELEASE_CONTROLLERS(Precondition.NONE),
+        /** Stop, repair and start running nodes, one at a time, before others join them. */
+        REPAIR_IN_TURN(Precondition.MAY_START),
         /** Turn to {@code recover}, whose plan takes over from there. */
         RECOVER_QUORUM(Precondition.NONE),
         START(Precondition.MAY_START),
@@ -132,6 +134,10 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
 
     public static Action start(List<Integer> nodes) {
         return of(Type.START, nodes, "");
+    }
+
+    public static Action restart(List<Integer> nodes) {
+        return of(Type.RESTART, nodes, "");
     }
 
     public Action on(List<Integer> others) {

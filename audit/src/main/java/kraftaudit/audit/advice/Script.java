@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class Script {
     /** The name of the script in the folder that {@code --output} writes. */
     public static final String NAME = "fix.sh";
-    /** What the commands of a plan call the folder of the script. */
+    /** What the commands of a plan call the folder of the script, unless there was an earlier repair. */
     public static final String FOLDER = "fix";
 
     /** What the commands of a plan call the script for Kubernetes. */
@@ -41,8 +41,8 @@ public final class Script {
     }
 
     /** How a plan calls a step of its script. */
-    public static String ofRepair(String step) {
-        return "sh " + FOLDER + "/" + NAME + " " + step;
+    public static String ofRepair(String folder, String step) {
+        return "sh " + folder + "/" + NAME + " " + step;
     }
 
     /** How the plan of a recovery calls a step of its script. */

@@ -31,8 +31,20 @@ public record Task(List<String> lines, Optional<Done> done, List<Step> effects, 
         this(lines, Optional.empty(), List.of(), List.of(), lines);
     }
 
-    /** @param name the first argument of {@code program} */
-    public record Done(int node, String name) {
+    /**
+     * @param name       the first argument of {@code program}
+     * @param hasReceipt whether the task itself verifies its result, and prints that it has
+     */
+    public record Done(int node, String name, boolean hasReceipt) {
+        public Done(int node, String name) {
+            this(node, name, false);
+        }
+    }
+
+    /** If it fails, it prints that instead, which overrules the receipt of an earlier run. */
+    public Task withReceipt(int node, String name) {
+        return new Task(Stream.concat(Stream.of(call("report_failure", name)), lines.stream()).toList(),
+            Optional.of(new Done(node, name, true)), effects, files, pasted);
     }
 
     public Task causing(List<Step> steps) {
@@ -57,11 +69,15 @@ public record Task(List<String> lines, Optional<Done> done, List<Step> effects, 
         return new Task(lines, done, effects, files, others);
     }
 
-    /** The same task, which stops unless those others are done. A dry run does not ask, and nor does another disk. */
+    /** The same task, which stops unless those others are done. */
     public Task after(List<Task> others) {
-        Stream<String> checks = others.stream().map(other -> "[ -n \"$DRY_RUN\" ] || (" + String.join("; ",
-            other.verification().lines()) + ") >/dev/null || [ $? = 3 ] || exit 1");
-        return new Task(Stream.concat(checks, lines.stream()).toList(), done, effects, files, pasted);
+        return new Task(Stream.concat(others.stream().map(Task::mustBeDone), lines.stream()).toList(), done, effects, files,
+            pasted);
+    }
+
+    /** A line that stops unless the disk shows that this task is done. A dry run does not ask, and nor does another machine. */
+    public String mustBeDone() {
+        return "[ -n \"$DRY_RUN\" ] || (" + String.join(" && ", verification().lines()) + ") >/dev/null || [ $? = 3 ] || exit 1";
     }
 
     /** The task that changes nothing, and fails unless the disk shows that this one is done. */

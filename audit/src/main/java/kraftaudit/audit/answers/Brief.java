@@ -14,6 +14,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
 
 /** The rows that the first screen has for a cluster. Offsets, and the ways to prove more, are left to the full answers. */
 record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Triage triage, List<Reformatted> reformatted) {
@@ -76,6 +77,11 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         }
         String owner = Copies.owners(report.analysis(), List.of(copy.get()));
         String warning = signsOfMore().isEmpty() ? "" : "Do NOT recover yet, because there may be later records (see below). ";
+        CopyHistory source = history().copy(copy.get()).get();
+        if (source.held().isEmpty() && !source.checkpoints().isEmpty()) {
+            return warning + "There is no segment. All that can be recovered is the checkpoint of " + owner + " at offset "
+                + source.checkpoints().get(source.checkpoints().size() - 1).id().endOffset() + ".";
+        }
         return warning + "The best choice is the metadata log of " + owner + ". "
             + English.sentences(RecoverFrom.reasons(history(), recovery, Nodes.of(report.analysis())::brief, List.of())) + ".";
     }

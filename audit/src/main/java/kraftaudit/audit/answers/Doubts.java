@@ -12,6 +12,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.IncidentWords;
@@ -73,7 +74,8 @@ final class Doubts {
         String unseen = "The quorum may have committed records that are missing from these files.";
         // A copy with another directory id, or without any id, can still be of a controller.
         boolean perhaps = history.copies().stream()
-            .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains));
+            .anyMatch(copy -> copy.id().nodeId().stream().allMatch(missing::contains))
+            || Joint.inOtherHistories(analysis).containsAll(missing);
         if (perhaps) {
             return Assessment.of(Urgency.UNCERTAIN, MAJORITY, "The audit needs a majority of the voters, but has no metadata log "
                 + "that it can match to " + controllers + ".").as(Assessment.Role.CAUSE).because(unseen).about(missing);

@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -19,6 +21,16 @@ final class DateConverter implements ITypeConverter<LocalDate> {
             throw new WrongUsage("SOURCE_DATE_EPOCH: expected the seconds since 1970, got '" + seconds + "'");
         }
         return Optional.of(LocalDate.ofInstant(Instant.ofEpochSecond(Long.parseLong(seconds.strip())), ZoneOffset.UTC));
+    }
+
+    /**
+     * The time of a recovery in milliseconds. It raises the producer ids, so SOURCE_DATE_EPOCH only counts if it is after the end
+     * of the logs.
+     */
+    static long now(List<Analysis> clusters) throws WrongUsage {
+        String seconds = System.getenv("SOURCE_DATE_EPOCH");
+        long fixed = ofEpoch(seconds).isEmpty() ? Long.MIN_VALUE : Long.parseLong(seconds.strip()) * 1000;
+        return clusters.stream().allMatch(cluster -> cluster.last().timestamp() < fixed) ? fixed : System.currentTimeMillis();
     }
 
     @Override

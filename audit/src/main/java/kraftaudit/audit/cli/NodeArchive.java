@@ -7,11 +7,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.node.VerifiedListing;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -43,6 +45,9 @@ final class NodeArchive {
             copy(in, out);
             shell.getInputStream().transferTo(OutputStream.nullOutputStream());
             return shell.waitFor();
+        } catch (IOException failure) {
+            CommandLineTool.problem(err, "the archive is incomplete: " + SystemReason.of(failure));
+            return ExitCode.INPUT;
         } finally {
             shell.destroy();
             complaints.join();
@@ -79,7 +84,7 @@ final class NodeArchive {
     }
 
     private byte[] verified(String name) throws IOException {
-        Path directory = Path.of("/" + name).getParent();
+        Path directory = real(Path.of("/" + name).getParent());
         AtomicLong told = new AtomicLong(System.nanoTime());
         return VerifiedListing.of(directory, percent -> {
             long last = told.get();
@@ -88,6 +93,18 @@ final class NodeArchive {
                 tell("verifying the partitions in " + Quote.visible(directory.toString()) + ": " + percent + "%");
             }
         }).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The script writes a question mark for each backslash and control character in a name. */
+    private static Path real(Path written) throws IOException {
+        if (Files.exists(written) || written.getParent() == null) {
+            return written;
+        }
+        try (Stream<Path> entries = Files.list(real(written.getParent()))) {
+            List<Path> alike = entries.filter(entry -> entry.getFileName().toString().replaceAll("[\\p{Cntrl}\\\\]", "?")
+                .equals(written.getFileName().toString())).toList();
+            return alike.size() == 1 ? alike.get(0) : written;
+        }
     }
 
     private synchronized void tell(String line) {

@@ -82,7 +82,8 @@ final class PartitionsCommand extends CaptureCommand {
         AuditReport report = Rules.check(capture);
         Answers answers = Answers.of(report);
         if (folder.isPresent()) {
-            PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()));
+            PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()),
+                false);
         }
         List<ChosenPartitions> clusters = new ArrayList<>();
         Page page = new Page(output().style());
@@ -97,7 +98,7 @@ final class PartitionsCommand extends CaptureCommand {
             }
             clusters.add(chosen);
         }
-        folder.ifPresent(written -> page.blank().line(0, 2, PlanFolder.written(written, answers)));
+        folder.ifPresent(written -> page.blank().line(0, 2, PlanFolder.written(written, report, answers)));
         print(switch (format.format()) {
             case TEXT -> page.toString();
             case CSV -> PartitionsDocument.of(clusters, answers.triage()).csv(output().csvRaw());

@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.partitions.PlanSteps;
 import kraftaudit.audit.recover.PlanText;
 import kraftaudit.audit.recover.Planner;
@@ -25,6 +26,7 @@ import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
 import kraftaudit.audit.repair.RepairActions;
+import kraftaudit.audit.repair.RepairSteps;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageTables;
@@ -53,6 +55,10 @@ final class PlanCommand extends CaptureCommand {
     @Option(names = "--accept-loss", description = "write the recovery of a lost quorum even if committed records may be lost")
     private boolean acceptLoss;
 
+    @Option(names = RepairSteps.ON_REQUEST,
+        description = "write the repair even if the metadata log has records or a level that kraft-audit does not know")
+    private boolean untried;
+
     @Override
     public List<String> columns() {
         return TriageTables.PLAN_COLUMNS;
@@ -79,15 +85,16 @@ final class PlanCommand extends CaptureCommand {
             return recover(answers, Planner.plan(capture, recovery.get()));
         }
         if (folder.isPresent()) {
-            PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()));
+            PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()),
+                untried);
         }
-        print(answers, folder.map(written -> "\n" + new Page(output().style()).line(0, 2, PlanFolder.written(written, answers)))
-            .orElse(""));
+        print(answers, folder.map(written -> PlanFolder.written(written, report, answers))
+            .map(words -> "\n" + new Page(output().style()).line(0, 2, words)).orElse(""));
         return report.hasDefect() ? ExitCode.FAULT : ExitCode.NOTHING;
     }
 
     /** Empty unless the plan ends in a recovery that leaves nothing to choose. */
-    private static Optional<Request> recovery(AuditReport report, Triage triage) {
+    private static Optional<Request> recovery(AuditReport report, Triage triage) throws WrongUsage {
         if (report.clusters().size() != 1) {
             return Optional.empty();
         }
@@ -101,7 +108,7 @@ final class PlanCommand extends CaptureCommand {
         }
         String ids = survivors.stream().map(String::valueOf).collect(Collectors.joining(","));
         return Optional.of(new Request(WantedVoter.parse(ids), Optional.empty(), false, Request.USUAL_MARGIN,
-            System.currentTimeMillis(), Request::randomId));
+            DateConverter.now(report.clusters().stream().map(ClusterReport::analysis).toList()), Request::randomId));
     }
 
     private int recover(Answers answers, RecoveryPlan made) throws OutputRefused, RecoveryRefused, WrongUsage {

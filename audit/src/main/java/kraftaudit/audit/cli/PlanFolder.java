@@ -16,6 +16,9 @@ import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.repair.RepairActions;
+import kraftaudit.audit.repair.RepairSteps;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.start.OffsetTable;
@@ -26,9 +29,20 @@ final class PlanFolder {
     private PlanFolder() {
     }
 
-    /** @param paths stands for the audited PATHs and their options in the commands of the plan */
-    static void write(Path folder, List<Path> inputs, AuditReport report, Answers answers, String paths)
-        throws OutputRefused {
+    /**
+     * @param paths   stands for the audited PATHs and their options in the commands of the plan
+     * @param untried whether the user wants the repair even for an unknown Kafka
+     */
+    static void write(Path folder, List<Path> inputs, AuditReport report, Answers answers, String paths, boolean untried)
+        throws OutputRefused, WrongUsage {
+        for (ClusterReport cluster : report.clusters()) {
+            boolean installs = answers.triage().effects().getOrDefault(cluster.clusterId(), List.of()).stream()
+                .anyMatch(Step.Install.class::isInstance);
+            if (installs && !untried && RepairActions.isUntried(cluster.analysis())) {
+                throw new WrongUsage("the metadata log has records or a level that kraft-audit does not know, so the repair was "
+                    + "never tried on this Kafka. To write it all the same, use plan " + RepairSteps.ON_REQUEST);
+            }
+        }
         try (OutputFolder writing = OutputFolder.openNew(folder, inputs)) {
             writing.write("PLAN.md", TriageText.markdown(answers, paths));
             writing.write("diagnoses.csv", TriageTables.diagnosesCsv(answers.triage(), false));
@@ -65,9 +79,10 @@ final class PlanFolder {
     }
 
     /** The printed commands name the folder, and could otherwise run the script of an earlier plan. */
-    static String written(Path folder, Answers answers) {
-        boolean otherName = answers.triage().script().isPresent() && !folder.endsWith(Script.FOLDER);
+    static String written(Path folder, AuditReport report, Answers answers) {
+        String name = Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList());
+        boolean otherName = answers.triage().script().isPresent() && !folder.endsWith(name);
         return "Written to " + folder + ". Follow " + folder.resolve("PLAN.md") + ", step by step."
-            + (otherName ? " Its commands call this folder " + Script.FOLDER + ", so copy it to the nodes under that name." : "");
+            + (otherName ? " Its commands call this folder " + name + ", so copy it to the nodes under that name." : "");
     }
 }

@@ -131,8 +131,9 @@ final class RecoverCommand extends CaptureCommand {
                 .flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream()).map(one -> one.id().name()).toList();
             return names.size() == 1 ? names.get(0) : text;
         });
-        RecoveryPlan made = Planner.plan(capture, new Request(wanted, copy, dynamic, margin, System.currentTimeMillis(),
-            Request::randomId, before.map(OptionalLong::of).orElse(OptionalLong.empty())));
+        RecoveryPlan made = Planner.plan(capture, new Request(wanted, copy, dynamic, margin,
+            DateConverter.now(capture.analyses()), Request::randomId,
+            before.map(OptionalLong::of).orElse(OptionalLong.empty())));
         boolean write = writing.isPresent() && (made.loss().none() || acceptLoss);
         List<String> warnings = Sentences.warnings(made);
         if (write) {

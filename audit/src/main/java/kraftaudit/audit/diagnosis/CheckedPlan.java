@@ -34,6 +34,7 @@ final class CheckedPlan {
             case LOSES -> "the steps that were found could lose messages of " + partitions;
             case UNSAFE_HALFWAY -> "the steps that were found could lose messages of " + partitions + " if they were interrupted";
             case UNSETTLED -> "the controllers disagree about the last changes of leaders";
+            case STAYS_BLOCKED -> "an earlier repair still blocks a controller";
             case SPLITS_QUORUM -> "the steps that were found could split the quorum";
         };
         String copies = brokers.isEmpty() ? "every controller" : "every node, and above all of " + nodes.name(brokers);

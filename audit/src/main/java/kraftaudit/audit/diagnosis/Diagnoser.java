@@ -25,6 +25,7 @@ import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Step;
@@ -95,7 +96,8 @@ public final class Diagnoser {
         List<Action> all = Repairs.of(analysis, actions).actions();
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
-            several ? "Cluster " + name + ": " : "", steps.size() + 1, analysis.upgrade(), Pods.of(analysis));
+            several ? "Cluster " + name + ": " : "", steps.size() + 1, new StepWords.Commands(analysis.upgrade(),
+                Pods.of(analysis), Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList())));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         steps.addAll(plan.steps());

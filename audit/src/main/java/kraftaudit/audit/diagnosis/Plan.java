@@ -3,17 +3,16 @@ package kraftaudit.audit.diagnosis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.audit.upgrades.Release;
 import kraftaudit.replay.crash.ClusterAtEnd;
 
 /**
@@ -30,14 +29,13 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
      */
     public static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix,
         int firstNumber) {
-        return of(nodes, cluster, wanted, clusterId, prefix, firstNumber, Optional.empty(), Optional.empty());
+        return of(nodes, cluster, wanted, clusterId, prefix, firstNumber, StepWords.Commands.USUAL);
     }
 
-    /** @param upgrade the release that the audit asked about */
     static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix, int firstNumber,
-        Optional<Release> upgrade, Optional<Pods> pods) {
+        StepWords.Commands commands) {
         List<Action> actions = CheckedPlan.of(nodes, cluster, wanted);
-        StepWords words = new StepWords(nodes, actions, firstNumber, upgrade, pods);
+        StepWords words = new StepWords(nodes, actions, firstNumber, commands);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());
     }
 
@@ -52,15 +50,27 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
     public Map<String, List<Task>> tasks() {
         Map<String, List<Task>> tasks = new LinkedHashMap<>();
         for (int i = 0; i < actions.size(); i++) {
-            if (!actions.get(i).tasks().isEmpty()) {
-                tasks.put(Integer.toString(steps.get(i).number()), actions.get(i).tasks());
+            Action action = actions.get(i);
+            String number = Integer.toString(steps.get(i).number());
+            if (action.type() == Action.Type.RELEASE_CONTROLLERS) {
+                // This part is done on no node in particular, so it must not count as one that is meant for this machine.
+                Task receipts = new Task(List.of(verdict() + " >/dev/null", "exit 3"));
+                tasks.put(number, Stream.concat(Stream.of(receipts), action.tasks().stream()).toList());
+            } else if (!action.tasks().isEmpty()) {
+                tasks.put(number, action.tasks());
             }
-            if (actions.get(i).type() == Action.Type.VERIFY) {
-                Object[] names = actions.get(i).tasks().stream().map(task -> task.done().orElseThrow().name()).toArray();
-                tasks.put(Script.verdictOf(steps.get(i).number()), List.of(new Task(List.of(Task.call("all_verified", names)))));
+            if (action.type() == Action.Type.VERIFY) {
+                tasks.put(Script.verdictOf(steps.get(i).number()), List.of(new Task(List.of(verdict()))));
             }
         }
         return tasks;
+    }
+
+    /** The line that asks for a receipt of everything that is done before the verification, or by it. */
+    private String verdict() {
+        return Task.call("all_verified", actions.stream().filter(action -> action.type().compareTo(Action.Type.VERIFY) <= 0)
+            .flatMap(action -> action.tasks().stream()).flatMap(task -> task.done().stream()).map(Task.Done::name).distinct()
+            .toArray());
     }
 
     /** What the script needs beside it. */

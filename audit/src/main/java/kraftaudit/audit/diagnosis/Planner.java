@@ -3,6 +3,7 @@ package kraftaudit.audit.diagnosis;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,24 +105,28 @@ final class Planner {
     }
 
     /**
-     * Verifies every change, and whatever else an action of this type asks for. Such a check no longer fits a node whose files
-     * are repaired.
+     * Verifies every change that gives no receipt itself, and whatever else an action of this type asks for. Such a check no
+     * longer fits a node whose files are repaired.
      */
     private Optional<Action> verification(List<Action> plan) {
         List<Integer> repaired = nodesOf(Type.REPAIR_FILES).toList();
-        List<Task> changes = plan.stream().filter(action -> action.type().compareTo(Type.VERIFY) <= 0)
-            .flatMap(action -> action.tasks().stream()
-            .filter(task -> task.done().filter(done -> action.type() != Type.VERIFY || !repaired.contains(done.node()))
-                .isPresent())).toList();
-        List<Integer> changed = changes.stream().map(task -> task.done().orElseThrow().node()).distinct().toList();
+        List<Task> checks = new ArrayList<>();
+        Set<Integer> changed = new HashSet<>();
+        for (Action action : plan.stream().filter(one -> one.type().compareTo(Type.VERIFY) <= 0).toList()) {
+            for (Task task : action.tasks().stream().filter(one -> one.done().isPresent()).toList()) {
+                Task.Done done = task.done().get();
+                changed.add(done.node());
+                if (action.type() == Type.VERIFY ? !repaired.contains(done.node()) : !done.hasReceipt()) {
+                    checks.add(task.verification());
+                }
+            }
+        }
         boolean starts = plan.stream().anyMatch(action -> action.type() == Type.START);
-        if (!starts || changed.size() < 2 && !has(Type.REPAIR_METADATA)) {
+        if (!has(Type.RELEASE_CONTROLLERS) && (!starts || changed.size() < 2)) {
             return Optional.empty();
         }
-        return Optional.of(new Action(Type.VERIFY, changed, "Verify the repair. Run the first command on each node, and "
-            + "concatenate the verified.txt files into one. Then run the second command, which says whether it is safe to start "
-            + "Kafka.",
-            List.of(), changes.stream().map(Task::verification).toList()));
+        return Optional.of(new Action(Type.VERIFY, checks.stream().map(task -> task.done().orElseThrow().node()).toList(), "",
+            List.of(), checks));
     }
 
     /**
@@ -183,6 +188,9 @@ final class Planner {
         boolean last = nodesOf(Type.START_LAST).anyMatch(id -> id == node);
         if (action.type() == Type.START) {
             return !last && (nodes.liveness(node) != Liveness.RUNNING || nodesOf(Type.KEEP_DOWN).anyMatch(id -> id == node));
+        }
+        if (action.type() == Type.RESTART) {
+            return !last && nodesOf(Type.START).noneMatch(id -> id == node);
         }
         // If a node that has to lead first is held back, the last ones would lead in its place.
         return action.type() != Type.START_LAST || nodesOf(Type.START).noneMatch(held::contains);

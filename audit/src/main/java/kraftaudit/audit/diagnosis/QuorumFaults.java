@@ -152,18 +152,17 @@ final class QuorumFaults {
             case "V11" -> new Fault("The list of voters " + scene.place() + " has no address at which the others can reach "
                 + scene.concernedName() + ".",
                 "Its controller.listener.names differs from theirs, in the names or in their order.",
-                scene.onConcerned(Type.FOLLOW_UP, "Set controller.listener.names as on the other voters, and restart the node. "
-                    + "It then updates its address."));
+                scene.onConcerned(Type.CHANGE_SETTING, "Set controller.listener.names as on the other voters. The node "
+                    + "updates its address at its next start."));
             case "V12" -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
                 + " an address that nobody can connect to.",
                 "Its listeners have a wildcard host or port 0, and advertised.listeners is not set.",
-                scene.onConcerned(Type.FOLLOW_UP, "Set advertised.listeners to a host and port that the other nodes can reach, "
-                    + "and restart the node."));
+                scene.onConcerned(Type.CHANGE_SETTING, "Set advertised.listeners to a host and port that the other nodes can "
+                    + "reach."));
             case "V13" -> new Fault("The list of voters " + scene.place() + " gives " + scene.concernedName()
                 + " the same address.",
                 "They advertise a loopback address, or that of a load balancer.",
-                scene.onConcerned(Type.FOLLOW_UP, "Set advertised.listeners to the node's own address, and restart one node "
-                    + "after the other."));
+                scene.onConcerned(Type.CHANGE_SETTING, "Set advertised.listeners to the node's own address."));
             case "V14" -> new Fault("According to the list of voters " + scene.place() + ", " + scene.concernedName()
                 + " does not support the kraft.version in force.",
                 "The node was downgraded to an older release of Kafka, or the record was written by hand. It still counts in "

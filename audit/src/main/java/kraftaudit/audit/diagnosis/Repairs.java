@@ -1,7 +1,9 @@
 package kraftaudit.audit.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
@@ -10,6 +12,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairPlanner;
@@ -18,21 +21,35 @@ import kraftaudit.replay.crash.Step;
 /**
  * The actions that the diagnoses ask for, with the repair that lets their starts lose nothing.
  *
- * @param repair {@link Repair#NONE} if no node is started, or a plain start is safe
+ * @param repair    {@link Repair#NONE} if no node is started, or a plain start is safe
+ * @param toConfirm the brokers of which the operator has to check that they have not crashed
  */
-public record Repairs(List<Action> actions, Repair repair) {
-    /** The repair comes last, because it depends on which nodes the other actions hold back and which folders they change. */
+public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfirm) {
     public static Repairs of(Analysis analysis, List<Action> asked) {
         Nodes nodes = Nodes.of(analysis);
         RestartModel model = Nodes.model(analysis);
-        boolean onlyStartIsLeft = analysis.recovery().isEmpty() && hasWhollyCrashed(nodes) && asked.stream().map(Action::type)
+        List<Integer> emptyDisks = analysis.replicas().nodes().stream().filter(BrokerCopy::isUnformatted).map(BrokerCopy::id)
+            .toList();
+        return of(nodes, model.cluster(), analysis.recovery().isPresent(), emptyDisks, asked,
+            (repair, others) -> RepairActions.of(analysis, model, repair, nodes::name, others));
+    }
+
+    /**
+     * The repair comes last, because it depends on which nodes the other actions hold back and which folders they change.
+     *
+     * @param carryingOut gives the actions for a repair, given the others
+     */
+    static Repairs of(Nodes nodes, ClusterAtEnd cluster, boolean recovering, List<Integer> emptyDisks, List<Action> asked,
+        BiFunction<Repair, List<Action>, List<Action>> carryingOut) {
+        boolean onlyStartIsLeft = !recovering && hasWhollyCrashed(nodes) && asked.stream().map(Action::type)
             .allMatch(type -> type == Type.CHECK || type == Type.FOLLOW_UP);
         List<Action> wanted = onlyStartIsLeft ? with(asked, Action.start(nodes.all())) : asked;
         List<Step> steps = Planner.ordered(nodes, wanted).stream().flatMap(action -> action.effects().stream()).toList();
-        boolean startsAny = analysis.recovery().isPresent()
-            || steps.stream().anyMatch(step -> step instanceof Step.Start && model.cluster().down().contains(step.node()));
-        Repair repair = startsAny ? RepairPlanner.plan(model.cluster(), steps, Plan.heldBack(nodes, wanted))
-            : withoutStart(nodes, model.cluster(), wanted);
+        boolean startsAny = recovering || !cluster.withTraces().isEmpty()
+            || cluster.partitions().stream().anyMatch(partition -> partition.leadership().isStuck())
+            || steps.stream().anyMatch(step -> step instanceof Step.Start && cluster.down().contains(step.node()));
+        Repair repair = startsAny ? RepairPlanner.plan(cluster, steps, Plan.heldBack(nodes, wanted))
+            : withoutStart(nodes, cluster, wanted);
         List<Action> actions = new ArrayList<>(wanted);
         if (onlyStartIsLeft && repair.equals(Repair.NONE)) {
             actions.add(Action.of(Type.START, nodes.all(), "A normal start keeps every message that is on a disk. Messages from "
@@ -41,14 +58,31 @@ public record Repairs(List<Action> actions, Repair repair) {
         // An empty disk must not be formatted yet, and a script would be out of date when the hold is lifted.
         List<Integer> held = repair.hold().map(Repair.Hold::held).orElse(List.of());
         actions.removeIf(action -> !action.type().isHarmless() && !action.nodes().isEmpty()
-            && held.containsAll(action.nodes()) && (!action.tasks().isEmpty() || hasOnlyEmptyDisks(analysis, action.nodes())));
+            && held.containsAll(action.nodes())
+            && (!action.tasks().isEmpty() || !Collections.disjoint(emptyDisks, action.nodes())));
         // The repair gives its controllers their leader epochs itself.
-        repair.controllers().forEach(id -> actions.removeIf(action -> action.effects().contains(new Step.RestoreEpochs(id))));
-        actions.addAll(RepairActions.of(analysis, model, repair, nodes::name));
+        repair.blocked().forEach(id -> actions.removeIf(action -> action.effects().contains(new Step.RestoreEpochs(id))));
+        actions.addAll(carryingOut.apply(repair, actions));
         if (recovers(actions)) {
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
         }
-        return new Repairs(actions, repair);
+        // A dead broker that nobody has fenced shows that the quorum did not outlive it.
+        boolean quorumMayReturn = Stream.concat(steps.stream().filter(Step.Start.class::isInstance).map(Step::node),
+            repair.controllers().stream()).filter(cluster.down()::contains)
+            .anyMatch(id -> cluster.voters().contains(id) || cluster.nodes().get(id).unfenced());
+        List<Integer> toConfirm = quorumMayReturn && repair.hold().isEmpty() && !recovering ? nodes.unconfirmed() : List.of();
+        if (!toConfirm.isEmpty()) {
+            actions.add(confirm(nodes, toConfirm));
+        }
+        return new Repairs(actions, repair, toConfirm);
+    }
+
+    /** The start of a voter can bring the quorum back, and with it the election of a broker that has lost messages. */
+    private static Action confirm(Nodes nodes, List<Integer> brokers) {
+        String check = nodes.quorum().hasNoLeader() ? "Check that " : "If the quorum has no leader, check that ";
+        return Action.of(Type.CHECK, check + nodes.name(brokers) + Names.verb(brokers.size(), "has", "have") + " kept running. "
+            + "A broker that has crashed can lose acknowledged messages when the quorum returns, even if it runs again. "
+            + "Stop such a broker, and repeat the audit with --stopped=IDS.");
     }
 
     private static boolean recovers(List<Action> actions) {
@@ -72,9 +106,5 @@ public record Repairs(List<Action> actions, Repair repair) {
         return nodes.all().stream().allMatch(id -> nodes.liveness(id).isKnownDown())
             && nodes.brokers().stream().anyMatch(id -> nodes.liveness(id).mayHaveLostWrites())
             && nodes.examined().containsAll(nodes.brokers());
-    }
-
-    private static boolean hasOnlyEmptyDisks(Analysis analysis, List<Integer> nodes) {
-        return nodes.stream().anyMatch(id -> analysis.replicas().node(id).filter(BrokerCopy::isUnformatted).isPresent());
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.settings.ClusterSettings;
+import kraftaudit.audit.start.Joint;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
@@ -62,8 +63,9 @@ public final class Sources {
         if (!coverage.holes().isEmpty()) {
             missing.add(CoverageWords.holes(coverage.holes()));
         }
-        if (!absent.isEmpty()) {
-            missing.add(logsOf(absent.size()) + nodes.brief(absent));
+        List<Integer> notGiven = absent.stream().filter(id -> !Joint.inOtherHistories(analysis).contains(id)).toList();
+        if (!notGiven.isEmpty()) {
+            missing.add(logsOf(notGiven.size()) + nodes.brief(notGiven));
         }
         int present = voters.size() - absent.size();
         String examined = present == 0 ? logsOf(copied.size()) + (copied.isEmpty() ? "unknown nodes" : nodes.brief(copied))

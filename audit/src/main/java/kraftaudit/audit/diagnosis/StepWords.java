@@ -9,6 +9,7 @@ import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Script;
+import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.upgrades.Release;
 
@@ -22,14 +23,26 @@ final class StepWords {
     private final boolean recovering;
     private final Optional<Release> upgrade;
     private final Optional<Pods> pods;
+    private final String folder;
 
-    StepWords(Nodes nodes, List<Action> plan, int firstNumber, Optional<Release> upgrade, Optional<Pods> pods) {
+    /**
+     * What the commands of a plan depend on.
+     *
+     * @param upgrade the release that the audit asked about
+     * @param folder  what they call the folder of the script
+     */
+    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder) {
+        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER);
+    }
+
+    StepWords(Nodes nodes, List<Action> plan, int firstNumber, Commands commands) {
         this.nodes = nodes;
         this.plan = plan;
         this.firstNumber = firstNumber;
-        this.upgrade = upgrade;
+        upgrade = commands.upgrade();
+        folder = commands.folder();
         // Only pods that the plan stops need the script. A recovery has its own way of stopping and starting nodes.
-        this.pods = pods.filter(any -> plan.stream().anyMatch(StepWords::keepsStopped));
+        pods = commands.pods().filter(any -> plan.stream().anyMatch(StepWords::keepsStopped));
         recovering = plan.stream().anyMatch(action -> action.type() == Type.PLACE_RECOVERED_LOG);
     }
 
@@ -42,14 +55,24 @@ final class StepWords {
             commands.addAll(writingScript(action).commands());
         }
         pods.ifPresent(known -> commands.addAll(onKubernetes(known, action)));
+        if (!action.tasks().isEmpty()) {
+            commands.add(scriptCall(action, number) + redirection(action));
+        }
         if (action.type() == Type.VERIFY) {
-            commands.add(scriptCall(action, number) + " >> " + VERIFIED);
             String verdict = Script.verdictOf(number);
-            commands.add((recovering ? Script.ofRecovery(verdict) : Script.ofRepair(verdict)) + " < " + VERIFIED);
-        } else if (!action.tasks().isEmpty()) {
-            commands.add(scriptCall(action, number));
+            commands.add((recovering ? Script.ofRecovery(verdict) : Script.ofRepair(folder, verdict)) + " < " + VERIFIED);
         }
         return new PlanStep(number, action.type().name(), clusterId, action.nodes(), (prefix + text(action)).strip(), commands);
+    }
+
+    /** The receipts are gathered in one file. On Kubernetes, the script passes that file to the pods itself. */
+    private String redirection(Action action) {
+        if (action.type() == Type.RELEASE_CONTROLLERS) {
+            return pods.isPresent() ? "" : " < " + VERIFIED;
+        }
+        boolean givesReceipts = action.type() == Type.VERIFY
+            || action.tasks().stream().anyMatch(task -> task.done().filter(Task.Done::hasReceipt).isPresent());
+        return givesReceipts && plan.stream().anyMatch(other -> other.type() == Type.VERIFY) ? " >> " + VERIFIED : "";
     }
 
     private static boolean keepsStopped(Action action) {
@@ -71,9 +94,9 @@ final class StepWords {
     /** Only an audit for the same release has the steps of an upgrade, and so the same numbers. */
     private Action writingScript(Action action) {
         if (upgrade.isPresent()) {
-            return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + Script.FOLDER);
+            return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + folder);
         }
-        return action.tool("plan", "--output " + Script.FOLDER);
+        return action.tool("plan", "--output " + folder);
     }
 
     /** The plan of a recovery has its variables set once, at the beginning. */
@@ -82,10 +105,12 @@ final class StepWords {
             return Script.ofRecovery(Integer.toString(number));
         }
         if (pods.isPresent() && action.tasks().stream().anyMatch(task -> !task.files().isEmpty())) {
-            return pods.get().command("run " + number, action.nodes());
+            return (folder.equals(Script.FOLDER) ? "" : "FIX=" + folder + " ")
+                + pods.get().command("run " + number, action.nodes());
         }
-        boolean movesAside = action.tasks().stream().anyMatch(task -> task.done().isPresent());
-        return (movesAside ? "OLD=/path/outside/log-dirs " : "") + Script.ofRepair(Integer.toString(number));
+        boolean movesAside = action.type() == Type.RELEASE_CONTROLLERS
+            || action.tasks().stream().anyMatch(task -> task.done().isPresent());
+        return (movesAside ? "OLD=/path/outside/log-dirs " : "") + Script.ofRepair(folder, Integer.toString(number));
     }
 
     private String text(Action action) {
@@ -95,15 +120,21 @@ final class StepWords {
             case SHUT_DOWN -> "Stop " + who + ". " + action.text();
             case WRITE_SCRIPT -> !action.text().isEmpty() ? on(who, action)
                 : "Generate the repair script" + (who.isEmpty() || pods.isPresent() ? ""
-                    : ", and copy the resulting folder `" + Script.FOLDER + "` to " + who)
+                    : ", and copy the resulting folder `" + folder + "` to " + who)
                 + ". The script backs up everything that it replaces or removes. Set the environment variable OLD to the "
                 + "folder for these backups. To preview a step, run the script with --dry-run.";
             case START -> "Start " + who + ifDown(action.nodes()) + (action.nodes().size() > 1 ? ", in any order. " : ". ")
                 + action.text();
+            case RESTART -> action.text().isEmpty()
+                ? "Restart " + who + (action.nodes().size() > 1 ? ", one at a time." : ".") : on(who, action);
             case START_LAST -> "Only then start " + who + ifDown(action.nodes()) + ". " + action.text();
-            case SAVE, REPAIR_FILES, BLOCK_CONTROLLERS, REPAIR_METADATA -> on(who + whileStopped(action), action);
-            case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, RESTART, ADMINISTER,
-                RESTART_WITH_SETTING, FOLLOW_UP, VERIFY, REFETCH_METADATA -> on(who, action);
+            case SAVE, REPAIR_FILES -> on(who + whileStopped(action), action);
+            case REPAIR_METADATA -> on(who + (action.nodes().size() > 1 ? ", in any order" : ""), action);
+            case VERIFY -> (who.isEmpty() ? "Verify the repair. Join the verified.txt files of all nodes into one. This command"
+                : "On " + who + ": Verify the repair. Run the first command on each node, and join the verified.txt files of "
+                + "all nodes into one. The second command") + " then says whether it is complete.";
+            case STOP, HOLD, CHECK, CHANGE_SETTING, RECOVER_QUORUM, PLACE_RECOVERED_LOG, WAIT, ADMINISTER,
+                RESTART_WITH_SETTING, FOLLOW_UP, RELEASE_CONTROLLERS, REPAIR_IN_TURN, REFETCH_METADATA -> on(who, action);
         };
     }
 

@@ -34,10 +34,10 @@ final class Change {
         Path here = directory.resolve(name);
         Path kept = keep.resolve(name);
         return switch (verb) {
-            case "aside" -> new Edits.Aside(here, kept, inProgress(kept));
-            case "copy" -> new Edits.Copy(here, kept);
+            case "aside" -> new Edits.Aside(here, kept, inProgress(kept), shape(rest));
+            case "copy" -> new Edits.Copy(here, kept, shape(rest));
             case "indexes" -> new Edits.Indexes(here, kept);
-            case "rename" -> new Edits.Rename(here, directory.resolve(rest.next()));
+            case "rename" -> new Edits.Rename(here, directory.resolve(rest.next()), shape(rest));
             case "write" -> new Edits.Write(here, lines(rest), kept);
             case "put" -> new Edits.Write(here, Files.readString(Path.of(rest.next())), kept);
             case "log" -> new LogSwap(directory.resolve(MetadataRepair.FOLDER), keep.resolve(MetadataRepair.FOLDER),
@@ -47,6 +47,11 @@ final class Change {
             case "starts" -> new Conditions.StartsAt(directory, name, Long.parseLong(rest.next()));
             default -> throw new Refusal("fix.jar is not that of this plan: copy the folder again");
         };
+    }
+
+    private static Edits.Expected shape(Iterator<String> words) {
+        String word = words.next();
+        return new Edits.Expected(word.isEmpty() ? Optional.empty() : Optional.of(FolderShape.parse(word)));
     }
 
     /** Their number comes first. */

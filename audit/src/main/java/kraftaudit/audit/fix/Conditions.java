@@ -35,7 +35,7 @@ final class Conditions {
     record Empty(Path folder) implements Condition {
         @Override
         public void check(Preview disk) throws IOException, Refusal {
-            if (!new LogFolder(folder).endsWith(0, 0)) {
+            if (!new LogFolder(folder).isEmpty()) {
                 throw new Refusal(folder.getFileName() + " is not empty");
             }
         }

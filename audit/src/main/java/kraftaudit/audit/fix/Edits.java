@@ -7,10 +7,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** The edits of files and folders in a log directory. */
 final class Edits {
     private Edits() {
+    }
+
+    /** @param shape empty unless the edit is about a partition folder that stood still when it was copied */
+    record Expected(Optional<FolderShape> shape) {
+        boolean isAt(Path path) throws IOException {
+            return Preview.isThere(path) && (shape.isEmpty() || shape.get().fits(path));
+        }
+
+        void mustBeAt(Path path, Preview disk) throws IOException, Refusal {
+            disk.mustExist(path);
+            if (shape.isPresent() && !isAt(path)) {
+                throw Refusal.changed(path.toString());
+            }
+        }
     }
 
     /**
@@ -18,16 +33,16 @@ final class Edits {
      *
      * @param leaving its name while it is copied to another file system, so that Kafka never loads half of it
      */
-    record Aside(Path source, Path target, Path leaving) implements Edit {
+    record Aside(Path source, Path target, Path leaving, Expected expected) implements Edit {
         @Override
-        public boolean isDone(Preview disk) {
-            return Preview.isThere(target) && !Preview.isThere(leaving) && (!Preview.isThere(source) || disk.isMadeAgain(source));
+        public boolean isDone(Preview disk) throws IOException {
+            return !Preview.isThere(leaving) && (!Preview.isThere(source) || disk.isMadeAgain(source)) && expected.isAt(target);
         }
 
         @Override
         public void check(Preview disk) throws IOException, Refusal {
             if (!Preview.isThere(leaving)) {
-                disk.mustExist(source);
+                expected.mustBeAt(source, disk);
                 disk.mustBeFree(target);
             }
             disk.move(Preview.isThere(leaving) ? leaving : source, target);
@@ -53,15 +68,16 @@ final class Edits {
         }
     }
 
-    record Copy(Path source, Path target) implements Edit {
+    record Copy(Path source, Path target, Expected expected) implements Edit {
         @Override
-        public boolean isDone(Preview disk) {
-            return Preview.isThere(target);
+        public boolean isDone(Preview disk) throws IOException {
+            return expected.isAt(target) && Trees.isIn(source, target);
         }
 
         @Override
         public void check(Preview disk) throws IOException, Refusal {
-            disk.mustExist(source);
+            expected.mustBeAt(source, disk);
+            disk.mustBeFree(target);
             disk.write(target, Trees.bytes(source));
         }
 
@@ -124,15 +140,15 @@ final class Edits {
         }
     }
 
-    record Rename(Path from, Path to) implements Edit {
+    record Rename(Path from, Path to, Expected expected) implements Edit {
         @Override
-        public boolean isDone(Preview disk) {
-            return !Preview.isThere(from) && Preview.isThere(to);
+        public boolean isDone(Preview disk) throws IOException {
+            return !Preview.isThere(from) && expected.isAt(to);
         }
 
         @Override
-        public void check(Preview disk) throws Refusal {
-            disk.mustExist(from);
+        public void check(Preview disk) throws IOException, Refusal {
+            expected.mustBeAt(from, disk);
             disk.mustBeFree(to);
             disk.set(from, false);
             disk.set(to, true);

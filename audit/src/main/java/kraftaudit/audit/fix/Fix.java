@@ -2,26 +2,35 @@ package kraftaudit.audit.fix;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.zip.ZipInputStream;
 
 /**
  * Carries out one step of a plan in one log directory. {@code fix.sh} gives it these arguments:
  *
  * <pre>
- * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID block|install FILE CHECKSUM FROM BASE KEPT LENGTH LAST LENGTH
- * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET LAST LENGTH)...
- * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID holds (FOLDER LAST LENGTH)...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID install|release RECORDS ADDED KEPT HIGHEST_EPOCH PLANNED...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET SHAPE)...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID holds (FOLDER SHAPE)...
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID change EDIT...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID log|segments FOLDER COMPLAINT CONTENT...
  * </pre>
  *
- * <p>MODE is {@code real}, {@code dry}, or {@code verify}, which only succeeds if the disk shows that the step is done.
+ * <p>MODE is {@code real}, {@code dry}, or {@code verify}, which only succeeds if the disk shows that the step is done. In a
+ * real run, {@code install}, {@code rescue} and {@code holds} verify their result too, and print nothing but the receipt.
  */
 public final class Fix {
     private static final int COMMAND = 7;
+    /** Java itself ends with 1 if it cannot run the program, and the script has to tell the two apart. */
+    private static final int STOPPED = 4;
 
     private final List<String> arguments;
     private final boolean dryRun;
@@ -35,14 +44,25 @@ public final class Fix {
         this.writes = writes;
     }
 
-    public static void main(String[] arguments) {
-        System.exit(run(List.of(arguments), new Writes(() -> { }), System.out, System.err));
+    public static void main(String[] arguments) throws IOException {
+        // Java does not compare the checksums in a jar when it loads a class, but reading the entries does.
+        try (ZipInputStream jar = new ZipInputStream(Files.newInputStream(Path.of(System.getProperty("java.class.path"))))) {
+            while (jar.getNextEntry() != null) {
+                jar.closeEntry();
+            }
+        }
+        System.exit(run(List.of(arguments), new Writes(() -> { }), System.out, System.err) == 0 ? 0 : STOPPED);
     }
 
     static int run(List<String> arguments, Writes writes, PrintStream out, PrintStream err) {
         try (LogDirectory directory = new LogDirectory(Path.of(arguments.get(1)))) {
-            out.println("node " + arguments.get(4) + ", " + directory.path() + ": "
-                + new Fix(arguments, directory, writes).carryOut());
+            Fix fix = new Fix(arguments, directory, writes);
+            String where = "node " + arguments.get(4) + ", " + directory.path() + ": ";
+            boolean givesReceipt = !fix.dryRun && List.of("install", "rescue", "holds").contains(arguments.get(COMMAND));
+            (givesReceipt ? err : out).println(where + fix.carryOut());
+            if (givesReceipt) {
+                out.println(where + fix.receipt());
+            }
             return 0;
         } catch (Refusal refusal) {
             err.println("STOPPED: " + refusal.getMessage());
@@ -57,24 +77,40 @@ public final class Fix {
     }
 
     private String carryOut() throws IOException, Refusal {
-        String command = arguments.get(COMMAND);
         List<String> rest = arguments.subList(COMMAND + 1, arguments.size());
-        if (command.equals("change")) {
-            return change(new Change(directory.path(), keep(), rest));
-        }
+        return switch (arguments.get(COMMAND)) {
+            case "change" -> change(new Change(directory.path(), keep(), rest));
+            case "rescue" -> rescue(rest);
+            case "holds" -> holds(rest);
+            case "install" -> install(metadata(rest));
+            case "release" -> metadata(rest).release(dryRun);
+            case "log" -> compare(rest, any -> true);
+            case "segments" -> compare(rest, file -> file.isSegment() && file.length() > 0);
+            default -> throw new Refusal("fix.jar is not that of this plan: copy the folder again");
+        };
+    }
+
+    private MetadataRepair metadata(List<String> words) throws IOException, Refusal {
         mustBeOwn();
-        if (command.equals("rescue")) {
-            return rescue(rest);
-        } else if (command.equals("holds")) {
-            return holds(rest);
-        }
-        MetadataRepair repair = new MetadataRepair(directory, writes, MetadataRepair.Patch.of(rest));
-        if (repair.isDone()) {
-            return done("this controller has the repair");
-        }
-        mustNotVerify();
         directory.mustBeStopped(dryRun);
-        return command.equals("block") ? repair.block(dryRun) : repair.install(keep(), dryRun);
+        return new MetadataRepair(directory, writes, arguments.get(3), words);
+    }
+
+    private String install(MetadataRepair repair) throws IOException, Refusal {
+        String result = verifies() ? receipt() : repair.install(keep(), dryRun);
+        if (verifies() || !dryRun) {
+            repair.mustBeFinished();
+        }
+        return result;
+    }
+
+    /** Compares some files of a metadata log with those that a recovery expects. */
+    private static String compare(List<String> words, Predicate<Content> counts) throws IOException, Refusal {
+        Set<Content> found = Content.ofLog(Path.of(words.get(0))).stream().filter(counts).collect(Collectors.toSet());
+        if (!found.equals(Content.parse(words.subList(2, words.size())))) {
+            throw new Refusal(words.get(1));
+        }
+        return words.get(0) + " is as expected";
     }
 
     private void mustBeOwn() throws IOException, Refusal {
@@ -91,8 +127,12 @@ public final class Fix {
         }
     }
 
+    private String receipt() {
+        return "verified " + arguments.get(3);
+    }
+
     private String done(String result) {
-        return verifies() ? "verified " + arguments.get(3) : "done before: " + result;
+        return verifies() ? receipt() : "done before: " + result;
     }
 
     /** A change can give the directory another identity, so that is only compared while there is something to do. */
@@ -106,23 +146,25 @@ public final class Fix {
         return change.carryOut(writes, dryRun);
     }
 
-    /** The repair lets these folders lead, so they must still end where they did in the copy. */
+    /** The repair lets these folders lead, so they must still be as they were in the copy. */
     private String holds(List<String> words) throws IOException, Refusal {
-        for (int i = 0; i < words.size(); i += 3) {
-            LogFolder folder = new LogFolder(directory.path().resolve(words.get(i)));
-            if (!folder.endsWith(Long.parseLong(words.get(i + 1)), Long.parseLong(words.get(i + 2)))) {
+        mustBeOwn();
+        for (int i = 0; i < words.size(); i += 2) {
+            if (!FolderShape.parse(words.get(i + 1)).fits(directory.path().resolve(words.get(i)))) {
                 throw Refusal.changed(words.get(i));
             }
         }
-        return done("its complete replicas are unchanged");
+        return verifies() ? receipt() : "its complete replicas are unchanged";
     }
 
     /** Copying changes nothing in the log directory, so only a cut needs a stopped broker. */
     private String rescue(List<String> words) throws IOException, Refusal {
+        mustBeOwn();
         Path keep = keep();
         List<Rescue> open = new ArrayList<>();
         for (int i = 0; i < words.size(); i += Rescue.WORDS) {
             Rescue rescue = Rescue.of(directory, keep, words.subList(i, i + Rescue.WORDS));
+            rescue.mustBeUnchanged();
             if (!rescue.isDone()) {
                 open.add(rescue);
             }
@@ -136,7 +178,6 @@ public final class Fix {
         }
         long bytes = 0;
         for (Rescue rescue : open) {
-            rescue.mustBeUnchanged();
             bytes += rescue.bytes();
         }
         Writes.needRoom(keep, bytes);
@@ -146,8 +187,10 @@ public final class Fix {
         open.sort(Comparator.comparing(Rescue::cuts));
         for (Rescue rescue : open) {
             rescue.carryOut(writes);
-            if (!rescue.cuts()) {
-                rescue.mustBeUnchanged();
+            rescue.mustBeUnchanged();
+            if (!rescue.isDone()) {
+                throw new Refusal("what was saved in " + keep + " differs from the log: "
+                    + "check that disk, and run this step again");
             }
         }
         return "saved " + bytes + " bytes in " + keep;

@@ -52,8 +52,8 @@ final class LogDirectory implements AutoCloseable {
         if (!folder.isAbsolute()) {
             throw new Refusal("set OLD to the full path of a folder outside the log directories");
         }
-        for (Path above = folder; above != null; above = above.getParent()) {
-            if (Files.exists(above) && above.toRealPath().startsWith(path) || Files.exists(above.resolve("meta.properties"))) {
+        for (Path above = Writes.nearest(folder).toRealPath(); above != null; above = above.getParent()) {
+            if (above.equals(path) || Files.exists(above.resolve("meta.properties"))) {
                 throw new Refusal("OLD is inside a log directory");
             }
         }

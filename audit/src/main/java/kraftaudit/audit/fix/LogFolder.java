@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import kraftaudit.reader.folder.SegmentHeaders;
 
 /** The folder of a partition or of the metadata log, on the node. */
 record LogFolder(Path path) {
@@ -16,7 +17,7 @@ record LogFolder(Path path) {
     }
 
     Path segment(long base) {
-        return path.resolve(segmentName(base));
+        return SegmentHeaders.file(path, base);
     }
 
     private List<Path> files(String pattern) throws IOException {
@@ -28,31 +29,27 @@ record LogFolder(Path path) {
         }
     }
 
-    private static long base(Path file) {
+    static long base(Path file) {
         return Long.parseLong(file.getFileName().toString().substring(0, DIGITS));
     }
 
     /** The base offsets of the segments, ascending. */
     List<Long> segments() throws IOException {
-        return files("\\.log").stream().map(LogFolder::base).toList();
+        return files("\\.log(\\.swap)?").stream().map(LogFolder::base).distinct().toList();
     }
 
     /** The segments from a base offset on with their indexes, the last one first. */
     List<Path> filesFrom(long base) throws IOException {
-        return files("\\.(log|index|timeindex|txnindex|snapshot)").stream().filter(file -> base(file) >= base)
+        return files("\\.(log|index|timeindex|txnindex|snapshot)(\\.swap)?").stream().filter(file -> base(file) >= base)
             .sorted((first, second) -> second.compareTo(first)).toList();
     }
 
-    /** Whether the last segment that has any bytes is the one that was audited, with the same length. */
-    boolean endsWith(long base, long length) throws IOException {
-        long lastBase = 0;
-        long lastLength = 0;
-        for (long segment : segments()) {
-            if (Files.size(segment(segment)) > 0) {
-                lastBase = segment;
-                lastLength = Files.size(segment(segment));
+    boolean isEmpty() throws IOException {
+        for (long base : segments()) {
+            if (Files.size(segment(base)) > 0) {
+                return false;
             }
         }
-        return lastLength == length && (length == 0 || lastBase == base);
+        return true;
     }
 }

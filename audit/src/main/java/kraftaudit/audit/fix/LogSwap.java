@@ -16,12 +16,19 @@ import java.util.Optional;
  * @param source the folder with the new log
  */
 record LogSwap(Path log, Path former, Optional<Path> source) implements Edit {
+    private static final String REPLACING = "kraft-audit is replacing this metadata log";
+
+    /** Whether a file that blocks a node says that only a part of its log is there. */
+    static boolean isUnderWay(Path block) throws IOException {
+        return Files.exists(block) && Files.readString(block, StandardCharsets.ISO_8859_1).startsWith(REPLACING);
+    }
+
     private Path block() {
         return log.resolve(MetadataRepair.BLOCK);
     }
 
     private String notice() {
-        return "kraft-audit is replacing this metadata log, and moves the old one to\n" + former + "\n"
+        return REPLACING + ", and moves the old one to\n" + former + "\n"
             + "This file keeps the node from starting. Run the same step again, which takes it away.\n";
     }
 
@@ -50,7 +57,7 @@ record LogSwap(Path log, Path former, Optional<Path> source) implements Edit {
                 return false;
             }
         }
-        return !newFiles().isEmpty() || oldFiles().isEmpty();
+        return newFiles().isEmpty() ? oldFiles().isEmpty() : Content.ofLog(log).equals(Content.ofLog(source.orElseThrow()));
     }
 
     @Override

@@ -1,62 +1,60 @@
 package kraftaudit.audit.fix;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.Collection;
 import java.util.List;
-import java.util.zip.CRC32C;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Adds the repair to the metadata log of one controller, in two steps. The first keeps the controller from starting, and the
- * second lets it start again with the repair. Between the two, no majority can form without it.
+ * Changes the end of one controller's metadata log. The controller is blocked before the first write, and stays so until it is
+ * released. So a quorum either forms without any repaired controller, or after all of them have the same records.
+ *
+ * <p>The log has to be as it was planned or as it is meant to be, byte for byte. A mixture of the two is only accepted while this
+ * plan blocks the controller.
  */
 public final class MetadataRepair {
     /** Kafka cannot parse this as the name of a segment. It stops before it opens another one, and names this file. */
     public static final String BLOCK = "0-REPAIR-IN-PROGRESS.log";
+    /** Stands for the file of a repair that adds nothing. */
+    public static final String NO_RECORDS = "-";
     static final String FOLDER = "__cluster_metadata-0";
-    private static final int CHUNK = 1 << 16;
+    private static final Pattern EPOCH = Pattern.compile("\"leaderEpoch\": *([0-9]{1,10})");
 
     private final LogFolder log;
     private final Writes writes;
-    private final Patch patch;
+    private final String name;
+    private final Path records;
+    private final long from;
+    /** The new segment, which is the end of the file of records; empty if the log gets none. */
+    private final Optional<Content> added;
+    /** The last segment that stays, with the bytes that stay. */
+    private final Content kept;
+    private final long highestEpoch;
+    private final Set<Content> planned;
 
-    /**
-     * What one controller gets, and what its log looked like.
-     *
-     * @param file       the end of the best log and then the batch, for all controllers
-     * @param from       where the part for this one begins in that file
-     * @param base       the offset there
-     * @param kept       the last segment that stays, with {@code keptLength} bytes; -1 if none does
-     * @param last       the last segment that had any bytes in the copy, with {@code lastLength} of them
-     */
-    record Patch(Path file, String checksum, long from, long base, long kept, long keptLength, long last, long lastLength) {
-        static Patch of(List<String> words) {
-            long[] numbers = words.stream().skip(2).mapToLong(Long::parseLong).toArray();
-            return new Patch(Path.of(words.get(0)), words.get(1), numbers[0], numbers[1], numbers[2], numbers[3], numbers[4],
-                numbers[5]);
-        }
-    }
-
-    MetadataRepair(LogDirectory directory, Writes writes, Patch patch) throws IOException, Refusal {
+    /** @param words {@code RECORDS ADDED KEPT HIGHEST_EPOCH PLANNED...} */
+    MetadataRepair(LogDirectory directory, Writes writes, String name, List<String> words) throws IOException, Refusal {
         log = new LogFolder(directory.path().resolve(FOLDER));
         this.writes = writes;
-        this.patch = patch;
-        if (!Files.isRegularFile(patch.file()) || !checksum(patch.file()).equals(patch.checksum())) {
-            throw new Refusal(patch.file() + " is missing, or is not the file of this plan: copy the folder again");
+        this.name = name;
+        records = Path.of(words.get(0));
+        added = Optional.of(Content.parse(words.get(1))).filter(segment -> segment.length() > 0);
+        kept = Content.parse(words.get(2));
+        highestEpoch = Long.parseLong(words.get(3));
+        planned = Content.parse(words.subList(4, words.size()));
+        from = added.isEmpty() ? 0 : records.toFile().length() - added.get().length();
+        if (added.isPresent()
+            && (from < 0 || !Content.of(added.get().name(), records, from, Files.size(records)).equals(added.get()))) {
+            throw new Refusal(records + " is missing, or is not the file of this plan: copy the folder again");
         }
-    }
-
-    private static String checksum(Path file) throws IOException {
-        CRC32C checksum = new CRC32C();
-        try (InputStream in = Files.newInputStream(file)) {
-            for (byte[] chunk = in.readNBytes(CHUNK); chunk.length > 0; chunk = in.readNBytes(CHUNK)) {
-                checksum.update(chunk);
-            }
-        }
-        return HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 
     private Path block() {
@@ -64,107 +62,116 @@ public final class MetadataRepair {
     }
 
     private String notice() {
-        return "kraft-audit is repairing this cluster (" + patch.checksum() + "). This file keeps the controller from starting.\n"
-            + "Go on with PLAN.md, and a later step takes it away. To give the repair up, move it out of this folder, but only\n"
-            + "if no controller has got the repair yet.\n";
+        return "kraft-audit is repairing this cluster (" + name + "). This file keeps the controller from starting.\n"
+            + "Do not remove it by hand: a controller that starts too early can bring down all other nodes.\n"
+            + "Go on with PLAN.md, or copy the nodes again and follow the new plan.\n";
     }
 
     private boolean isBlocked() throws IOException {
-        return Files.exists(block()) && Files.readString(block()).equals(notice());
+        return Files.exists(block()) && Files.readString(block(), StandardCharsets.ISO_8859_1).equals(notice());
     }
 
-    private long length() throws IOException {
-        return Files.size(patch.file()) - patch.from();
+    /** What the repair does not touch, or only shortens. */
+    private Stream<Content> staying() {
+        Stream<Content> earlier = planned.stream().filter(file -> !file.isSegment() || file.name().compareTo(kept.name()) < 0);
+        return Stream.concat(earlier, Stream.of(kept).filter(segment -> segment.length() > 0));
     }
 
-    /** Kafka may have appended to the new segment since. A controller that has the whole patch needs no new one. */
-    private boolean hasPatch() throws IOException {
-        if (length() == 0 || !Files.exists(log.segment(patch.base()))) {
-            return length() == 0;
+    private Set<Content> finished() {
+        return Stream.concat(staying(), added.stream()).collect(Collectors.toSet());
+    }
+
+    private boolean isBetween(Set<Content> found) {
+        Set<Content> finished = finished();
+        Set<String> names = found.stream().map(Content::name).collect(Collectors.toSet());
+        return found.stream().allMatch(file -> planned.contains(file) || finished.contains(file))
+            && staying().map(Content::name).allMatch(names::contains);
+    }
+
+    /** A controller notes the epoch of the repair as soon as it starts with it. */
+    private void mustNotHaveRun() throws IOException, Refusal {
+        Path state = log.path().resolve("quorum-state");
+        Matcher epoch = EPOCH.matcher(Files.exists(state) ? Files.readString(state, StandardCharsets.ISO_8859_1) : "");
+        if (epoch.find() && Long.parseLong(epoch.group(1)) > highestEpoch) {
+            throw new Refusal("Kafka has run since this plan was made, so the plan is spent: " + Refusal.START_OVER);
         }
-        try (InputStream wanted = Files.newInputStream(patch.file());
-            InputStream found = Files.newInputStream(log.segment(patch.base()))) {
-            wanted.skipNBytes(patch.from());
-            for (byte[] chunk = wanted.readNBytes(CHUNK); chunk.length > 0; chunk = wanted.readNBytes(CHUNK)) {
-                if (!Arrays.equals(chunk, found.readNBytes(chunk.length))) {
-                    return false;
-                }
-            }
-            return true;
-        }
     }
 
-    /** Whether this controller has the repair, and can start. */
-    boolean isDone() throws IOException {
-        return hasPatch() && !Files.exists(block());
-    }
-
-    /** Returns what it did, or would do. */
-    String block(boolean dryRun) throws IOException, Refusal {
-        if (isBlocked()) {
-            return "done before";
-        }
-        mustBeUnchanged();
-        Writes.needRoom(log.path(), length());
-        if (dryRun) {
-            return "would keep this controller from starting";
-        }
-        writes.text(block(), notice());
-        return "this controller cannot start until it has the repair";
-    }
-
-    private void mustBeUnchanged() throws IOException, Refusal {
-        if (!log.endsWith(patch.last(), patch.lastLength())) {
+    void mustBeFinished() throws IOException, Refusal {
+        mustNotHaveRun();
+        Set<Content> found = Content.ofLog(log.path());
+        if (!found.equals(finished()) && !isBetween(found)) {
             throw Refusal.changed("the metadata log");
         }
+        Path epochs = log.path().resolve(EpochHistory.FILE);
+        if (!found.equals(finished()) || !Files.exists(epochs)
+            || !Files.readString(epochs, StandardCharsets.ISO_8859_1).equals(EpochHistory.of(log))) {
+            throw new Refusal("this controller has not got all of the repair: run the earlier steps again");
+        }
     }
 
-    /** @param keep the folder for the records of this controller that the best log does not have */
+    /**
+     * Returns what it did, or would do.
+     *
+     * @param keep the folder for the records of this controller that make way
+     */
     String install(Path keep, boolean dryRun) throws IOException, Refusal {
-        if (!isBlocked()) {
-            mustBeUnchanged();
-            if (!dryRun) {
-                throw new Refusal("first run the step that keeps the controllers from starting, on every one of them");
-            }
+        mustNotHaveRun();
+        Set<Content> found = Content.ofLog(log.path());
+        if (!found.equals(planned) && !found.equals(finished()) && !(isBlocked() && isBetween(found))) {
+            throw Refusal.changed("the metadata log");
+        } else if (added.isEmpty() && LogSwap.isUnderWay(block())) {
+            throw new Refusal("a recovery has replaced only a part of this metadata log: run that step of the recovery again");
         }
-        if (!hasPatch()) {
-            Writes.needRoom(log.path(), length());
-            Writes.needRoom(keep, surplus());
+        boolean changes = !found.equals(finished());
+        if (changes) {
+            Writes.needRoom(log.path(), added.map(Content::length).orElse(0L));
+            Writes.needRoom(keep, bytes(found) - bytes(staying().toList()));
         }
         if (dryRun) {
-            return "would add " + length() + " bytes to the metadata log at offset " + patch.base();
+            return "would block this controller" + added.map(segment -> ", and add " + segment.name()).orElse("");
         }
-        if (!hasPatch()) {
+        if (!isBlocked()) {
+            writes.text(block(), notice());
+        }
+        if (changes) {
             makeWay(keep);
-            writes.copy(patch.file(), patch.from(), Files.size(patch.file()), log.segment(patch.base()));
+        }
+        if (changes && added.isPresent()) {
+            writes.copy(records, from, Files.size(records), log.path().resolve(added.get().name()));
         }
         writes.text(log.path().resolve(EpochHistory.FILE), EpochHistory.of(log));
-        writes.remove(block());
-        return "this controller has the repair";
+        return "the metadata log is ready, and this controller cannot start until it is released";
     }
 
-    private long surplus() throws IOException {
-        long bytes = patch.kept() < 0 ? 0 : Files.size(log.segment(patch.kept())) - patch.keptLength();
-        for (Path file : log.filesFrom(patch.kept() + 1)) {
-            bytes += Files.size(file);
-        }
-        return bytes;
+    private static long bytes(Collection<Content> files) {
+        return files.stream().mapToLong(Content::length).sum();
     }
 
     /** Kafka builds the indexes of the metadata log again at every start. */
     private void makeWay(Path keep) throws IOException {
-        for (Path file : log.filesFrom(patch.kept() + 1)) {
+        long base = LogFolder.base(Path.of(kept.name()));
+        for (Path file : log.filesFrom(kept.length() > 0 ? base + 1 : base)) {
             writes.setAside(file, keep);
         }
-        Path last = log.segment(Math.max(0, patch.kept()));
-        if (patch.kept() >= 0 && Files.size(last) > patch.keptLength()) {
-            writes.copy(last, patch.keptLength(), Files.size(last),
-                keep.resolve(last.getFileName() + ".from-" + patch.keptLength()));
-            writes.truncate(last, patch.keptLength());
+        Path last = log.segment(base);
+        if (kept.length() > 0 && Files.size(last) > kept.length()) {
+            writes.copy(last, kept.length(), Files.size(last), keep.resolve(kept.name() + ".from-" + kept.length()));
+            writes.truncate(last, kept.length());
         }
-        Path epochs = log.path().resolve(EpochHistory.FILE);
-        if (Files.exists(epochs)) {
-            writes.setAside(epochs, keep);
+    }
+
+    /** Returns what it did, or would do. */
+    String release(boolean dryRun) throws IOException, Refusal {
+        mustBeFinished();
+        if (!Files.exists(block())) {
+            return "done before: this controller can start";
+        } else if (!isBlocked()) {
+            throw new Refusal("another plan has blocked this controller since: go on with that one, or " + Refusal.START_OVER);
+        } else if (dryRun) {
+            return "would let this controller start";
         }
+        writes.remove(block());
+        return "this controller can start";
     }
 }

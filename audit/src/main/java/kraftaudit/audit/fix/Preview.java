@@ -30,13 +30,13 @@ final class Preview {
 
     void mustExist(Path path) throws Refusal {
         if (!exists(path)) {
-            throw new Refusal(path + " is not where it was when the node was copied: copy the nodes again and repeat the audit");
+            throw new Refusal(path + " is not where it was when the node was copied: " + Refusal.START_OVER);
         }
     }
 
     void mustBeFree(Path path) throws Refusal {
         if (exists(path)) {
-            throw new Refusal(path + " exists: copy the nodes again and repeat the audit");
+            throw new Refusal(path + " exists: " + Refusal.START_OVER);
         }
     }
 

@@ -2,6 +2,7 @@ package kraftaudit.audit.fix;
 
 /** A check has failed, so the step must not go on. */
 final class Refusal extends Exception {
+    static final String START_OVER = "copy the nodes again and repeat the audit";
     private static final long serialVersionUID = 1L;
 
     Refusal(String reason) {
@@ -9,6 +10,6 @@ final class Refusal extends Exception {
     }
 
     static Refusal changed(String what) {
-        return new Refusal(what + " has changed since it was copied: copy the nodes again and repeat the audit");
+        return new Refusal(what + " has changed since it was copied: " + START_OVER);
     }
 }

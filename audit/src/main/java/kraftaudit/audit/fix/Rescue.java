@@ -6,19 +6,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.reader.folder.SoundBatches;
 import kraftaudit.reader.folder.SoundBatches.Batch;
 
 /**
- * Saves the end of one partition folder.
+ * Saves the end of one partition folder. What was saved is compared with the folder itself, so no receipt is needed.
  *
  * @param cuts   whether it moves the segments behind a gap away, instead of copying batches
  * @param keep   the folder that gets what is saved
- * @param last   the last segment that had any bytes in the copy, with {@code lastLength} of them
+ * @param shape  of the folder before the cut
  */
-record Rescue(boolean cuts, LogFolder folder, Path keep, long from, long last, long lastLength) {
+record Rescue(boolean cuts, LogFolder folder, Path keep, long from, FolderShape shape) {
     /** How many words of the command line describe one. */
-    static final int WORDS = 5;
+    static final int WORDS = 4;
 
     /** The bytes {@code [from, to)} of a segment, and the name of the file that gets them. */
     private record Piece(Path segment, long from, long to, String name) {
@@ -26,39 +27,41 @@ record Rescue(boolean cuts, LogFolder folder, Path keep, long from, long last, l
 
     static Rescue of(LogDirectory directory, Path keep, List<String> words) {
         return new Rescue(words.get(0).equals("cut"), new LogFolder(directory.path().resolve(words.get(1))),
-            keep.resolve(words.get(1)), Long.parseLong(words.get(2)), Long.parseLong(words.get(3)), Long.parseLong(words.get(4)));
+            keep.resolve(words.get(1)), Long.parseLong(words.get(2)), FolderShape.parse(words.get(3)));
     }
 
     private LogFolder moved() {
         return new LogFolder(keep.resolve("behind-gap"));
     }
 
-    /** It is written last, and lists the saved files with their lengths. */
-    private Path receipt() {
-        return keep.resolve(cuts ? "moved-from-" + from + ".txt" : "saved-from-" + from + ".txt");
+    /** Those of the folder, and those that a cut has moved. */
+    private List<Long> segments() throws IOException {
+        return Stream.concat(folder.segments().stream(), moved().segments().stream()).distinct().sorted().toList();
     }
 
-    boolean isDone() throws IOException {
-        if (!Files.exists(receipt())) {
-            return false;
+    private LogFolder holding(long base) {
+        return Files.exists(folder.segment(base)) ? folder : moved();
+    }
+
+    void mustBeUnchanged() throws IOException, Refusal {
+        if (!Files.isDirectory(folder.path()) || !shape.fits(segments(), base -> holding(base).path())) {
+            throw Refusal.changed(folder.path().getFileName().toString());
         }
-        for (String line : Files.readAllLines(receipt())) {
-            String[] words = line.split(" ");
-            Path file = keep.resolve(words[1]);
-            if (!Files.exists(file) || Files.size(file) != Long.parseLong(words[0])) {
+    }
+
+    /** Only for a folder that is unchanged. */
+    boolean isDone() throws IOException {
+        if (cuts) {
+            return folder.filesFrom(from).isEmpty();
+        }
+        for (Piece piece : pieces()) {
+            Path saved = keep.resolve(piece.name());
+            if (!Files.isRegularFile(saved) || !Content.of(piece.name(), saved, 0, Files.size(saved))
+                .equals(Content.of(piece.name(), piece.segment(), piece.from(), piece.to()))) {
                 return false;
             }
         }
         return true;
-    }
-
-    /** A cut that was interrupted has already moved the last segment. */
-    void mustBeUnchanged() throws IOException, Refusal {
-        boolean begun = !Files.exists(folder.segment(last)) && moved().endsWith(last, lastLength)
-            && folder.segments().stream().allMatch(base -> base < last);
-        if (!begun && !folder.endsWith(last, lastLength)) {
-            throw Refusal.changed(folder.path().getFileName().toString());
-        }
     }
 
     long bytes() throws IOException {
@@ -70,28 +73,21 @@ record Rescue(boolean cuts, LogFolder folder, Path keep, long from, long last, l
     }
 
     void carryOut(Writes writes) throws IOException {
-        StringBuilder receipt = new StringBuilder();
         if (cuts) {
             for (Path file : folder.filesFrom(from)) {
                 writes.setAside(file, moved().path());
             }
-            for (long base : moved().segments()) {
-                receipt.append(Files.size(moved().segment(base))).append(' ').append(keep.relativize(moved().segment(base)))
-                    .append('\n');
-            }
         } else {
             for (Piece piece : pieces()) {
                 writes.copy(piece.segment(), piece.from(), piece.to(), keep.resolve(piece.name()));
-                receipt.append(piece.to() - piece.from()).append(' ').append(piece.name()).append('\n');
             }
         }
-        writes.text(receipt(), receipt.toString());
     }
 
     /** Sound batches that follow each other become a segment that Kafka's tools can read. What lies between is kept too. */
     private List<Piece> pieces() throws IOException {
         List<Piece> pieces = new ArrayList<>();
-        List<Long> segments = folder.segments();
+        List<Long> segments = segments();
         for (int i = 0; i < segments.size(); i++) {
             if (i + 1 == segments.size() || segments.get(i + 1) > from) {
                 addPieces(segments.get(i), pieces);
@@ -101,7 +97,7 @@ record Rescue(boolean cuts, LogFolder folder, Path keep, long from, long last, l
     }
 
     private void addPieces(long base, List<Piece> pieces) throws IOException {
-        Path segment = folder.segment(base);
+        Path segment = holding(base).segment(base);
         try (SoundBatches batches = new SoundBatches(segment, base)) {
             long position = 0;
             boolean continues = false;

@@ -30,6 +30,19 @@ final class Trees {
         return bytes;
     }
 
+    /** Whether every file of the one is in the other, with the same bytes. */
+    static boolean isIn(Path one, Path other) throws IOException {
+        if (!Files.isDirectory(one)) {
+            return Files.isRegularFile(one) && Files.isRegularFile(other) && Files.mismatch(one, other) < 0;
+        }
+        for (Path entry : entries(one)) {
+            if (!isIn(entry, other.resolve(entry.getFileName()))) {
+                return false;
+            }
+        }
+        return Files.isDirectory(other);
+    }
+
     static void copy(Path source, Path target, Writes writes) throws IOException {
         if (!Files.isDirectory(source)) {
             writes.copy(source, target);

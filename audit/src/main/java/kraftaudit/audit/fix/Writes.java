@@ -40,7 +40,8 @@ final class Writes {
         return target.resolveSibling(target.getFileName() + UNFINISHED);
     }
 
-    private static Path nearest(Path path) {
+    /** The path itself, or the closest folder above it that exists. */
+    static Path nearest(Path path) {
         return Files.exists(path) ? path : nearest(path.getParent());
     }
 

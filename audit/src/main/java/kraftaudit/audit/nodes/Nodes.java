@@ -29,9 +29,10 @@ import kraftaudit.replay.state.Kind;
  * @param shutDown the brokers that a planned shutdown has left down, and the controllers whose text logs end with one
  * @param examined the brokers whose partition folders were examined
  * @param controllers the registered ones, which need not be voters
+ * @param unconfirmed the brokers that only count as running because nothing shows otherwise
  */
 public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all, Map<Integer, Liveness> states,
-    List<Integer> shutDown, List<Integer> examined, List<Integer> controllers) {
+    List<Integer> shutDown, List<Integer> examined, List<Integer> controllers, List<Integer> unconfirmed) {
 
     private static final String NODE = "node";
     private static final int MOST_LISTED = 8;
@@ -54,7 +55,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
             .filter(id -> analysis.replicas().liveness(id) != Liveness.RUNNING && Histories.of(analysis).node(id).isLeftStopped())
             .toList();
         return new Nodes(quorum, brokers, all, states(all, analysis.replicas()::liveness), union(List.of(shutDown, controllers)),
-            examined, registered(analysis, Kind.CONTROLLER));
+            examined, registered(analysis, Kind.CONTROLLER), analysis.replicas().states().unconfirmed());
     }
 
     private static List<Integer> registered(Analysis analysis, Kind kind) {
@@ -78,7 +79,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     public static Nodes recovering(List<Integer> voters, List<Integer> brokers, List<Integer> others) {
         List<Integer> all = union(List.of(voters, brokers, others));
         return new Nodes(QuorumAtEnd.recovered(voters), brokers, all, states(all, id -> Liveness.STOPPED), List.of(), List.of(),
-            List.of());
+            List.of(), List.of());
     }
 
     private static List<Integer> union(List<List<Integer>> lists) {

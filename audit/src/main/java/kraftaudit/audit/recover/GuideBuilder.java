@@ -129,9 +129,9 @@ final class GuideBuilder {
             case HOLD, KEEP_DOWN -> "Keep Kafka stopped";
             case CHECK -> "Check before anything is changed";
             case WRITE_SCRIPT -> "Copy the script and set its variables";
-            case BLOCK_CONTROLLERS -> "Block the start";
+            case RELEASE_CONTROLLERS -> "Release the controllers";
             case SAVE -> "Save the messages";
-            case REPAIR_FILES -> "Repair the files";
+            case REPAIR_FILES, REPAIR_IN_TURN -> "Repair the files";
             case CHANGE_SETTING -> "Change the settings";
             case REPAIR_METADATA -> "Repair the metadata log";
             case PLACE_RECOVERED_LOG -> "Put the new metadata log in place";

@@ -163,7 +163,8 @@ public final class Planner {
             .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
         Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), repairs.actions()), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
-            unexamined, isNeeded, Nodes.model(after).cluster(), batch, OffsetTable.of(after, repairs.repair().rescues()));
+            unexamined, isNeeded, Nodes.model(after).cluster(), batch, OffsetTable.of(after, repairs.repair().rescues()),
+            Preparation.segments(voters, copies));
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,

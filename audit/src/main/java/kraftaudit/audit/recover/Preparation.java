@@ -1,8 +1,9 @@
 package kraftaudit.audit.recover;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
-import kraftaudit.audit.start.OffsetTable;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,9 +14,14 @@ import kraftaudit.audit.Outcome;
 import kraftaudit.audit.RuleOutcome;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.diagnosis.Obstacles;
+import kraftaudit.audit.fix.Content;
+import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
+import kraftaudit.audit.repair.AsCopied;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.start.OffsetTable;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.state.Kind;
@@ -30,13 +36,14 @@ import kraftaudit.replay.state.Kind;
  * @param cluster      what the gate applies the plan to
  * @param repair       the part of the corrections that lets only complete replicas lead
  * @param offsets      those that the plan saves, and the committed ones that are on no disk
+ * @param segments     those that the new voters had when they were copied, by node
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
     SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded,
-    ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets) {
+    ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets, Map<Integer, List<Content>> segments) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of());
+        true, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of());
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {
@@ -49,6 +56,14 @@ record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<Strin
             }
         }
         return Obstacles.of(report, report.clusters().get(0));
+    }
+
+    static Map<Integer, List<Content>> segments(List<NewVoter> voters, List<CopyHistory> copies) {
+        Map<Integer, List<Content>> segments = new HashMap<>();
+        voters.forEach(voter -> segments.put(voter.voter().id(), copies.stream()
+            .filter(copy -> voter.copy().equals(Optional.of(copy.id().name()))).flatMap(copy -> AsCopied.log(copy).stream())
+            .filter(file -> file.isSegment() && file.length() > 0).toList()));
+        return segments;
     }
 
     static SortedMap<String, String> topicNames(List<Analysis> analyses) {

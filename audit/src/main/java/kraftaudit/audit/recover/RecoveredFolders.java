@@ -3,6 +3,7 @@ package kraftaudit.audit.recover;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,16 +16,21 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
+import kraftaudit.audit.fix.Content;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.KeptFile;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
+import kraftaudit.audit.repair.AsCopied;
 import kraftaudit.audit.repair.BatchEncoder;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Product;
@@ -35,6 +41,7 @@ import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.folder.SegmentHeaders;
 
 /**
  * Turns a plan into folders: one log directory for each new voter, the plan in words, and a manifest. Every voter gets the same
@@ -57,19 +64,19 @@ public final class RecoveredFolders {
 
     /** Writes everything and reads the logs back; the caller commits. */
     public static void write(OutputFolder folder, RecoveryPlan plan) throws OutputRefused, RecoveryRefused {
-        write(folder, plan, List.of(Map.entry("PLAN.md", PlanText.markdown(plan))));
+        write(folder, plan, () -> List.of(Map.entry("PLAN.md", PlanText.markdown(plan))));
     }
 
     /** The same, but PLAN.md begins with the steps and stays short, and a second page has the whole text. */
     public static void writeWithShortPlan(OutputFolder folder, RecoveryPlan plan) throws OutputRefused, RecoveryRefused {
-        write(folder, plan, List.of(Map.entry("PLAN.md", PlanText.onlySteps(plan)),
+        write(folder, plan, () -> List.of(Map.entry("PLAN.md", PlanText.onlySteps(plan)),
             Map.entry(PlanText.DETAILS, PlanText.markdown(plan))));
     }
 
-    private static void write(OutputFolder folder, RecoveryPlan plan, List<Map.Entry<String, String>> pages)
+    private static void write(OutputFolder folder, RecoveryPlan plan, Supplier<List<Map.Entry<String, String>>> pages)
         throws OutputRefused, RecoveryRefused {
         try {
-            new RecoveredFolders(folder, plan).write(pages);
+            new RecoveredFolders(folder, plan).write(pages.get());
         } catch (SourceUnreadable failure) {
             throw RecoveryRefused.input(failure.getMessage());
         }
@@ -126,8 +133,12 @@ public final class RecoveredFolders {
         for (KeptFile kept : plan.source().files()) {
             file(log + "/" + kept.name(), out -> copy(kept.file(), kept.length(), out));
         }
-        if (plan.dynamic() || plan.addition().votersOffset() > plan.source().endOffset()) {
-            file(log + "/" + addedSegment(), this::added);
+        if (addsSegment(plan)) {
+            file(log + "/" + addedSegment(plan), out -> {
+                for (byte[] batch : (Iterable<byte[]>) added(plan)::iterator) {
+                    out.write(batch);
+                }
+            });
         }
         file(log + "/quorum-state", text(quorumState()));
     }
@@ -161,23 +172,24 @@ public final class RecoveredFolders {
             + "],\"data_version\":0}";
     }
 
-    private String addedSegment() {
-        String offset = Long.toString(plan.source().endOffset());
-        return "0".repeat(20 - offset.length()) + offset + ".log";
+    private static boolean addsSegment(RecoveryPlan plan) {
+        return plan.dynamic() || plan.addition().votersOffset() > plan.source().endOffset();
     }
 
-    private void added(OutputStream out) throws IOException {
-        for (byte[] batch : correctionBatches(plan)) {
-            out.write(batch);
-        }
+    private static String addedSegment(RecoveryPlan plan) {
+        return SegmentHeaders.name(plan.source().endOffset(), ".log");
+    }
+
+    /** The batches of that segment. There can be millions of no-ops, so they are made as they are needed. */
+    private static Stream<byte[]> added(RecoveryPlan plan) {
         Addition addition = plan.addition();
-        for (long offset = firstNoOp(plan); offset < addition.votersOffset(); offset += NO_OPS_IN_BATCH) {
-            int count = (int) Math.min(NO_OPS_IN_BATCH, addition.votersOffset() - offset);
-            out.write(BatchEncoder.noOps(offset, count, addition.epoch(), addition.timestamp()));
-        }
-        if (plan.dynamic()) {
-            out.write(votersBatch(plan));
-        }
+        long end = addition.votersOffset();
+        Stream<byte[]> noOps = Stream.iterate(firstNoOp(plan), offset -> offset < end,
+                offset -> offset + Math.min(NO_OPS_IN_BATCH, end - offset))
+            .map(offset -> BatchEncoder.noOps(offset, (int) Math.min(NO_OPS_IN_BATCH, end - offset), addition.epoch(),
+                addition.timestamp()));
+        return Stream.concat(Stream.concat(correctionBatches(plan).stream(), noOps),
+            plan.dynamic() ? Stream.<byte[]>of(votersBatch(plan)) : Stream.empty());
     }
 
     private static long firstNoOp(RecoveryPlan plan) {
@@ -190,15 +202,26 @@ public final class RecoveredFolders {
             plan.addition().timestamp());
     }
 
-    /** Bytes of all segments and checkpoints that each voter gets. */
-    static long length(RecoveryPlan plan) {
-        long kept = plan.source().files().stream().mapToLong(KeptFile::length).sum()
-            + correctionBatches(plan).stream().mapToLong(batch -> batch.length).sum();
-        long noOps = plan.addition().votersOffset() - firstNoOp(plan);
-        int rest = (int) (noOps % NO_OPS_IN_BATCH);
-        return kept + (plan.dynamic() ? votersBatch(plan).length : 0)
-            + noOps / NO_OPS_IN_BATCH * BatchEncoder.noOps(0, NO_OPS_IN_BATCH, 0, 0).length
-            + (rest == 0 ? 0 : BatchEncoder.noOps(0, rest, 0, 0).length);
+    /** The segments and checkpoints that each voter gets. */
+    static List<Content> contents(RecoveryPlan plan) {
+        List<Content> contents = new ArrayList<>();
+        for (KeptFile kept : plan.source().files()) {
+            try {
+                contents.add(new Content(kept.name(), kept.length(), AsCopied.start(kept.file(), kept.length()).checksum()));
+            } catch (UncheckedIOException failure) {
+                throw new SourceUnreadable(kept.file(), "could not be read: " + SystemReason.of(failure.getCause()));
+            }
+        }
+        if (addsSegment(plan)) {
+            CRC32C checksum = new CRC32C();
+            long length = 0;
+            for (byte[] batch : (Iterable<byte[]>) added(plan)::iterator) {
+                checksum.update(batch);
+                length += batch.length;
+            }
+            contents.add(new Content(addedSegment(plan), length, checksum.getValue()));
+        }
+        return contents;
     }
 
     private static byte[] votersBatch(RecoveryPlan plan) {
@@ -291,8 +314,8 @@ public final class RecoveredFolders {
     private RecoveryManifest manifest(RecoveryManifest.Source source) {
         Addition addition = plan.addition();
         Optional<RecoveryManifest.Added> added = !plan.dynamic() ? Optional.empty()
-            : Optional.of(new RecoveryManifest.Added(addedSegment(), addition.epoch(), addition.from(), addition.votersOffset(),
-                HexFormat.of().formatHex(votersBatch(plan))));
+            : Optional.of(new RecoveryManifest.Added(addedSegment(plan), addition.epoch(), addition.from(),
+                addition.votersOffset(), HexFormat.of().formatHex(votersBatch(plan))));
         return new RecoveryManifest(RecoveryManifest.SCHEMA_VERSION, Product.THIS, Times.iso(addition.timestamp()).orElse(""),
             plan.clusterId(), source, added, plan.voters().stream().map(RecoveredFolders::voter).toList(), List.copyOf(files));
     }

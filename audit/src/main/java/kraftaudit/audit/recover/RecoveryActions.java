@@ -131,7 +131,8 @@ final class RecoveryActions {
         actions.add(new Action(Type.CHANGE_SETTING, List.of(id), text, settings(voter), List.of()));
         actions.add(Action.of(Type.PLACE_RECOVERED_LOG, List.of(id), "Put the new metadata log in place. The old one is moved "
             + "to OLD.")
-            .with(tasks.place(voter).causing(List.of(new Step.Install(id, recovery.preparation().repair())))));
+            .with(tasks.place(voter)
+                .causing(List.of(new Step.Install(id, recovery.preparation().repair()), new Step.Release(id)))));
     }
 
     private String quorumAdvice() {

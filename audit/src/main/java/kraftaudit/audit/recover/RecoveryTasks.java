@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.fix.Content;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.repair.FixProgram;
@@ -19,9 +20,11 @@ final class RecoveryTasks {
     private static final int CONTROLLERS_ANSWER = 15;
 
     private final RecoveryPlan plan;
+    private final Object[] newLog;
 
     RecoveryTasks(RecoveryPlan plan) {
         this.plan = plan;
+        newLog = RecoveredFolders.contents(plan).stream().map(Content::word).toArray();
     }
 
     private Task on(List<Integer> nodes, List<String> lines) {
@@ -37,9 +40,8 @@ final class RecoveryTasks {
     }
 
     Task place(NewVoter voter) {
-        long length = RecoveredFolders.length(plan);
-        List<String> lines = new ArrayList<>(List.of(Task.call("skip_if_placed", length), "node_must_be_down",
-            Task.call("must_have_new_log", length)));
+        List<String> lines = new ArrayList<>(List.of("node_must_be_down", Task.call("skip_if_placed", newLog),
+            Task.call("must_have_new_log", newLog)));
         if (voter.fresh()) {
             lines.add("must_be_new_directory");
         } else {
@@ -47,7 +49,9 @@ final class RecoveryTasks {
             voter.identity().ifPresent(kept -> lines.add(Task.call("must_be_disk", voter.voter().directoryId())));
             // Nothing of an abandoned history is used, however far it has gone on.
             if (!plan.circumstances().abandoned().contains(voter.voter().id())) {
-                lines.add(Task.call("log_must_have_length", voter.logLength()));
+                lines.add(Task.call("must_have_segments",
+                    plan.preparation().segments().getOrDefault(voter.voter().id(), List.of())
+                    .stream().map(Content::word).toArray()));
             }
         }
         // A dynamic quorum knows a voter by its directory id, which older releases did not write.
@@ -61,12 +65,12 @@ final class RecoveryTasks {
     Task isPlaced(int voter) {
         Task.Done done = new Task.Done(voter, "node" + voter + "-recovered-" + plan.addition().epoch());
         return on(List.of(voter), List.of("DRY_RUN=", "must_be_own_directory", "must_know_new_quorum",
-            Task.call("must_have_whole_log", RecoveredFolders.length(plan)), Task.call("echo", "verified " + done.name())))
+            Task.call("must_have_whole_log", newLog), Task.call("echo", "verified " + done.name())))
                 .named(done);
     }
 
     Task startVoters(List<Integer> voters) {
-        return on(voters, start(List.of("must_know_new_quorum")));
+        return on(voters, start(List.of("must_know_new_quorum"), List.of(Task.call("must_have_whole_log", newLog))));
     }
 
     Task waitForLeader(List<Integer> voters) {
@@ -84,10 +88,11 @@ final class RecoveryTasks {
         }
         lines.add(plan.dynamic() ? "format_if_empty --no-initial-controllers" : "format_if_empty");
         lines.add("[ -e \"$keep/done\" ] || { stop_node; set_log_aside; mark_done; }");
-        return on(nodes, start(lines));
+        return on(nodes, start(lines, List.of("must_not_have_run")));
     }
 
-    private List<String> start(List<String> before) {
+    /** @param ifDown what is checked of a node that is not running yet */
+    private List<String> start(List<String> before, List<String> ifDown) {
         List<String> lines = new ArrayList<>();
         if (plan.circumstances().migrating()) {
             lines.add("must_go_on_migrating");
@@ -98,12 +103,24 @@ final class RecoveryTasks {
             .forEach(done -> lines.add(Task.call("must_have_done", done.node(), done.name())));
         lines.addAll(before);
         lines.add("skip_if_running");
+        lines.addAll(ifDown);
+        lines.addAll(foldersAreReady());
         if (plan.circumstances().strays()) {
             // A broker that starts without its folders creates empty ones, and other replicas may truncate to match them.
             lines.add("rename_strays");
         }
         lines.add("start_node");
         return lines;
+    }
+
+    /** Compares by content what earlier steps did on a node, unless a later one has moved the same node's folders. */
+    private List<String> foldersAreReady() {
+        List<Action> earlier = plan.preparation().obstacles().actions();
+        List<Integer> repaired = earlier.stream().filter(action -> action.type() == Action.Type.REPAIR_FILES)
+            .flatMap(action -> action.nodes().stream()).toList();
+        return earlier.stream().flatMap(action -> action.tasks().stream().filter(task -> task.done()
+            .filter(done -> action.type() == Action.Type.REPAIR_FILES || !repaired.contains(done.node())).isPresent()))
+            .map(task -> "[ \"$node\" != " + task.done().orElseThrow().node() + " ] || " + task.mustBeDone()).toList();
     }
 
     Task addController(List<Integer> nodes) {

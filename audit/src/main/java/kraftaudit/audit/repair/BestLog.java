@@ -23,6 +23,7 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -41,22 +42,29 @@ public final class BestLog {
     private final Map<Integer, CopyHistory> copies = new TreeMap<>();
     /** For each voter that can get the repair, the offset up to which its log is that of the source. */
     private final SortedMap<Integer, Long> agreed = new TreeMap<>();
+    private final List<Integer> voters;
+    private final List<Integer> forgetful;
     private final List<Integer> withoutDecisions;
 
     private BestLog(Analysis analysis, CopyHistory source, List<Integer> voters, List<Integer> forgetful) {
         this.analysis = analysis;
         this.source = source;
+        this.voters = voters;
+        this.forgetful = forgetful;
         kept = whole(source);
         analysis.replicas().nodes().forEach(node -> BrokerCopy.history(node.node(), analysis.cluster())
             .ifPresent(copy -> copies.put(node.id(), copy)));
         if (hasStateAtEnd()) {
-            voters.stream().filter(id -> copies.containsKey(id) && !forgetful.contains(id) && isVoter(id))
+            voters.stream().filter(id -> copies.containsKey(id) && isVoter(id))
                 .forEach(id -> agreement(copies.get(id)).ifPresent(offset -> agreed.put(id, offset)));
+        }
+        if (!hasAllCommitted()) {
+            agreed.keySet().removeAll(forgetful);
         }
         if (agreed.values().stream().filter(offset -> end() - offset <= FAR_BEHIND).count() > voters.size() / 2) {
             agreed.values().removeIf(offset -> end() - offset > FAR_BEHIND);
         }
-        withoutDecisions = withoutDecisions(voters);
+        withoutDecisions = withoutDecisions();
     }
 
     static Optional<BestLog> of(Analysis analysis, List<Integer> voters, List<Integer> forgetful) {
@@ -72,12 +80,22 @@ public final class BestLog {
         return upTo(copy, Long.MAX_VALUE);
     }
 
-    private static KeptLog upTo(CopyHistory copy, long offset) {
+    static KeptLog upTo(CopyHistory copy, long offset) {
         try {
             return KeptLog.of(copy, offset);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /**
+     * Whether a voter whose log ends early may count towards the majority. That is so if every majority includes a voter that has
+     * forgotten nothing. If all voters have a log and the best one is that of such a voter, a recovery could keep no more either.
+     */
+    private boolean hasAllCommitted() {
+        List<Integer> reliable = agreed.keySet().stream().filter(id -> !forgetful.contains(id)).toList();
+        return 2 * reliable.size() >= voters.size()
+            || agreed.size() == voters.size() && reliable.stream().anyMatch(id -> agreed.get(id) == end());
     }
 
     /** The repair is worked out from the state at the end of the main branch, of which a damaged copy can have more. */
@@ -97,7 +115,8 @@ public final class BestLog {
     private OptionalLong agreement(CopyHistory copy) {
         KeptLog own = whole(copy);
         boolean readable = copy.scan().readWholeLog() && !copy.held().isEmpty() && own.endOffset() == copy.held().endOffset();
-        boolean behind = own.lastEpoch() < kept.lastEpoch() || own.lastEpoch() == kept.lastEpoch() && own.endOffset() <= end();
+        boolean behind = own.lastEpoch() < kept.lastEpoch() || own.lastEpoch() == kept.lastEpoch() && own.endOffset() <= end()
+            || RepairBatch.isOvertaken(analysis.cluster(), copy);
         long offset = Math.min(Math.min(own.endOffset(), end()), copy.held().divergence(source.held()).orElse(Long.MAX_VALUE));
         boolean fits = readable && behind && offset >= checkpointEnd(copy)
             && offset > Math.max(source.held().startOffset(), copy.held().startOffset())
@@ -116,12 +135,25 @@ public final class BestLog {
         } else if (!agreed.containsKey(node)) {
             return MetadataLog.UNFIT;
         }
-        boolean halfRepaired = endsWithRepair() && (agreed.get(node) < end() || BrokerCopy.isBlocked(copies.get(node)));
-        return halfRepaired || withoutDecisions.contains(node) ? MetadataLog.LACKS_DECISIONS : MetadataLog.SOUND;
+        if (endsWithRepair() && !(isReleased(node) && agreed.size() > voters.size() / 2) || withoutDecisions.contains(node)) {
+            return MetadataLog.LACKS_DECISIONS;
+        }
+        return forgetful.contains(node) ? MetadataLog.OLDER : MetadataLog.SOUND;
+    }
+
+    private boolean isReleased(int voter) {
+        return agreed.get(voter) == end() && !BrokerCopy.isBlocked(copies.get(voter));
+    }
+
+    /** Whether the log ends with a repair that was verified, and whose note names these saved messages. */
+    boolean hasSaved(List<Step> rescues) {
+        return agreed.keySet().stream().anyMatch(this::isReleased) && source.state().events().only(Event.ProducerIds.class)
+            .anyMatch(note -> note.at().offset() == end() - 2 && note.brokerId() < 0
+                && note.brokerEpoch() == RepairBatch.noteOf(rescues));
     }
 
     /** The stopped voters that lack the last change of a partition, if they can elect a leader among themselves after a crash. */
-    private List<Integer> withoutDecisions(List<Integer> voters) {
+    private List<Integer> withoutDecisions() {
         Replicas replicas = analysis.replicas();
         List<Integer> behind = agreed.keySet().stream().filter(id -> agreed.get(id) < end() && replicas.liveness(id).mayBeDown())
             .toList();
@@ -144,8 +176,7 @@ public final class BestLog {
 
     /** Whether the log ends with a repair, so that no quorum has started from it yet. */
     public boolean endsWithRepair() {
-        return source.state().events().only(Event.ProducerIds.class)
-            .anyMatch(ids -> RepairBatch.isSignature(ids) && ids.at().offset() == end() - 1);
+        return RepairBatch.endsLogOf(source);
     }
 
     long end() {
@@ -162,15 +193,6 @@ public final class BestLog {
 
     long agreedUpTo(int voter) {
         return agreed.get(voter);
-    }
-
-    /** The part of a voter's own log that stays. */
-    KeptLog keptBy(int voter) {
-        return upTo(copies.get(voter), agreed.get(voter));
-    }
-
-    CopyHistory copy(int voter) {
-        return copies.get(voter);
     }
 
     /** The bytes of the source from an offset on. */

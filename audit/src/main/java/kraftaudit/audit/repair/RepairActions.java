@@ -1,22 +1,25 @@
 package kraftaudit.audit.repair;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
-import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.settings.Releases;
+import kraftaudit.audit.upgrades.Release;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 
@@ -28,7 +31,6 @@ public final class RepairActions {
     private final RestartModel model;
     private final ClusterAtEnd cluster;
     private final Function<List<Integer>, String> names;
-    private final RepairTasks tasks;
     private final List<Action> actions = new ArrayList<>();
 
     private RepairActions(Analysis analysis, RestartModel model, Function<List<Integer>, String> names) {
@@ -36,59 +38,29 @@ public final class RepairActions {
         this.model = model;
         this.names = names;
         cluster = model.cluster();
-        tasks = new RepairTasks(analysis, model);
     }
 
-    /** A recovery writes the batch into its own log, so it gets no actions for the controllers. */
-    public static List<Action> of(Analysis analysis, RestartModel model, Repair repair, Function<List<Integer>, String> names) {
+    /**
+     * A recovery writes the batch into its own log, so it gets no actions for the controllers.
+     *
+     * @param others the rest of the plan
+     */
+    public static List<Action> of(Analysis analysis, RestartModel model, Repair repair, Function<List<Integer>, String> names,
+        List<Action> others) {
         RepairActions made = new RepairActions(analysis, model, names);
         repair.hold().ifPresent(made::hold);
-        List<Task> rescues = made.tasks.rescue(repair.rescues());
-        made.rescue(repair.rescues(), rescues);
-        if (!repair.controllers().isEmpty() && analysis.recovery().isEmpty()) {
-            made.install(repair, rescues);
-        }
-        if (!repair.controllers().isEmpty()) {
-            made.actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), made.tasks.completeReplicas(repair)));
-        }
+        RepairSteps steps = new RepairSteps(model.cluster(), repair, new RepairTasks(analysis, model));
+        made.actions.addAll(analysis.recovery().isPresent() ? steps.ofRecovery()
+            : steps.of(others, !repair.controllers().isEmpty() && isUntried(analysis)));
         made.afterwards(repair);
         return made.actions;
     }
 
-    private void rescue(List<Step> rescues, List<Task> calls) {
-        if (rescues.isEmpty()) {
-            return;
-        }
-        List<Integer> brokers = rescues.stream().map(Step::node).toList();
-        String text = "Save the messages that Kafka would discard on startup. The file offsets.csv, next to the script, lists "
-            + "the offsets that this step will save. To read the saved messages, use kafka-dump-log.sh --print-data-log. Later, "
-            + "you can resend any that are missing from Kafka.";
-        if (rescues.stream().anyMatch(Step.Cut.class::isInstance)) {
-            text += " After saving, the script truncates any replica that has a gap in its offsets. That replica later catches "
-                + "up from its leader.";
-        }
-        actions.add(new Action(Type.SAVE, brokers, text, List.of(), calls));
-        actions.add(Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
-    }
-
-    /** @param rescues a controller that is also a broker stays blocked until its own are done */
-    private void install(Repair repair, List<Task> rescues) {
-        Attachment patch = tasks.patch(repair);
-        List<Integer> controllers = repair.controllers();
-        String what = repair.batch().isEmpty() ? "Give the controller the last records of the best metadata log."
-            : "Make Kafka elect the most complete replica as leader in "
-                + Names.count(repair.batch().elections().size(), "partition") + ". The script records this choice in the "
-                + "metadata log, and turns off unclean leader election for " + (repair.batch().topics().size() == 1
-                ? "the affected topic." : "the affected topics.");
-        actions.add(Action.keepDown(cluster.down()));
-        actions.add(new Action(Type.BLOCK_CONTROLLERS, controllers,
-            "Block Kafka from starting by accident while the repair is under way."
-            + (controllers.size() > 1 ? " Run the command on each of them before you go on." : ""), List.of(),
-            controllers.stream().map(id -> tasks.onController(new Step.Block(id), patch)).toList()));
-        actions.add(new Action(Type.REPAIR_METADATA, controllers, what, List.of(),
-            controllers.stream().map(id -> tasks.onController(new Step.Install(id, repair.batch()), patch)
-                .after(rescues.stream().filter(task -> task.done().orElseThrow().node() == id).toList())).toList()));
-        actions.add(Action.of(Type.START, cluster.down(), "The incomplete replicas will fetch their missing messages."));
+    /** Whether a Kafka whose rules for elections are unknown may have written the log. */
+    public static boolean isUntried(Analysis analysis) {
+        return Releases.isConfluentServer(analysis) || !Releases.unsupported(Release.NEWEST, Releases.levels(analysis)).isEmpty()
+            || analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.UnknownRecord.class)).findAny()
+                .isPresent();
     }
 
     private void afterwards(Repair repair) {
@@ -100,24 +72,29 @@ public final class RepairActions {
                 + Names.verb(brokers.size(), "starts", "start") + ", because no other replica is complete. Do not force an "
                 + "election."));
         }
-        List<Entity> topics = cluster.partitions().stream()
+        Map<Entity, Boolean> topics = new LinkedHashMap<>();
+        cluster.partitions().stream()
             .filter(partition -> repair.batch().topics().contains(partition.topic()) && partition.leadership().rules().unclean())
-            .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic()).distinct().toList();
-        if (!topics.isEmpty()) {
-            actions.add(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, allow unclean leader election again for "
-                + (topics.size() == 1 ? "topic " : "topics ")
-                + Names.some(topics.stream().map(Entity::name)) + ", if you still want it. The command needs two environment "
-                + "variables: KAFKA (where Kafka is installed) and BROKER (a broker's host:port).")
-                .with(new Task(topics.stream().map(this::allowUncleanAgain).toList())));
-        }
+            .map(partition -> model.outlooks().get(partition.name()).partition().orElseThrow().topic())
+            .forEach(topic -> topics.put(topic,
+                analysis.end().orElseThrow().setting(ConfigResource.topic(topic.name()), RepairRecords.UNCLEAN_ELECTION)
+                    .isGiven()));
+        restoreSetting(topics).ifPresent(actions::add);
     }
 
-    /** A topic gets its own setting back, or else follows the default again. */
-    private String allowUncleanAgain(Entity topic) {
-        boolean own = analysis.end().orElseThrow().setting(ConfigResource.topic(topic.name()), RepairRecords.UNCLEAN_ELECTION)
-            .isGiven();
-        return Task.call("change_when_in_sync", topic.name(), topic.id().orElseThrow(), own ? "--add-config" : "--delete-config",
-            RepairRecords.UNCLEAN_ELECTION + (own ? "=true" : ""));
+    /** @param topics each with whether it allowed unclean election itself. The others follow the default again */
+    public static Optional<Action> restoreSetting(Map<Entity, Boolean> topics) {
+        if (topics.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> calls = topics.entrySet().stream().map(topic -> Task.call("change_when_in_sync", topic.getKey().name(),
+            topic.getKey().id().orElseThrow(), topic.getValue() ? "--add-config" : "--delete-config",
+            RepairRecords.UNCLEAN_ELECTION + (topic.getValue() ? "=true" : ""))).toList();
+        return Optional.of(Action.of(Type.FOLLOW_UP, "Once all replicas are in sync, put the setting back that can allow unclean "
+            + "leader election again for " + (topics.size() == 1 ? "topic " : "topics ")
+            + Names.some(topics.keySet().stream().map(Entity::name)) + ", if you still want it. The command needs two "
+            + "environment variables: KAFKA (where Kafka is installed) and BROKER (a broker's host:port).")
+                .with(new Task(calls)));
     }
 
     private void hold(Repair.Hold hold) {
@@ -148,6 +125,11 @@ public final class RepairActions {
         keepStopped(hold, UNTIL_SAFE + "The quorum needs a majority of the voters, but " + (unnamed
             ? "without a readable meta.properties the audit cannot count the metadata log of "
             : "the audit found no intact metadata log of ") + who + ".");
+        List<Integer> uncopied = hold.nodes().stream().filter(id -> analysis.replicas().node(id).isEmpty()).toList();
+        if (!uncopied.isEmpty()
+            && (!cluster.withTraces().isEmpty() || model.best().filter(BestLog::endsWithRepair).isPresent())) {
+            actions.add(Action.collect(uncopied));
+        }
         if (!unnamed) {
             recover("If a majority of the voters have no intact metadata log, recover the quorum. The recovery also repairs "
                 + "the partitions.");

@@ -6,8 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -16,7 +20,7 @@ import kraftaudit.replay.state.Value;
 
 /** The metadata records of a repair, which {@code recover} writes too. */
 public final class RepairRecords {
-    static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
+    public static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
     /** Kafka refuses a record that does not raise the next producer id. This is the size of one block. */
     private static final long PRODUCER_IDS = 1000;
 
@@ -46,20 +50,35 @@ public final class RepairRecords {
         return records;
     }
 
+    /** Whether a repair adds records. One that only completes an earlier one does not. */
+    static boolean addsRecords(BestLog best, Repair repair) {
+        return !repair.batch().isEmpty() || !best.endsWithRepair();
+    }
+
+    /** A controller that was blocked shows that another one, which was not copied, may have a repair with the usual epoch. */
+    static int epoch(Analysis analysis) {
+        List<CopyHistory> copies = analysis.cluster().copies();
+        int margins = copies.stream().anyMatch(BrokerCopy::isBlocked) ? 2 : 1;
+        return Math.addExact(SeenLimits.of(copies).epoch(), margins * SeenLimits.EPOCH_MARGIN);
+    }
+
     /** The batches that follow the best log, in an epoch of their own. The same copies always give the same bytes. */
-    static ByteBuffer after(BestLog best, RepairBatch batch, RestartModel model, Analysis analysis) {
+    static ByteBuffer after(BestLog best, Repair repair, RestartModel model, Analysis analysis) {
         List<byte[]> records = new ArrayList<>();
-        if (!batch.isEmpty() || !best.endsWithRepair()) {
+        if (addsRecords(best, repair)) {
             if (best.endsWithinTransaction()) {
                 records.add(BatchEncoder.abortTransaction());
             }
-            records.addAll(of(batch, model));
+            records.addAll(of(repair.batch(), model));
             long next = analysis.end().map(RepairRecords::nextProducerId).orElse(0L);
+            if (repair.rescues().stream().anyMatch(Step.Save.class::isInstance)) {
+                next += PRODUCER_IDS;
+                records.add(BatchEncoder.producerIds(RepairBatch.noteOf(repair.rescues()), next));
+            }
             records.add(BatchEncoder.producerIds(RepairBatch.SIGNATURE, next + PRODUCER_IDS));
         }
-        int epoch = Math.addExact(SeenLimits.of(analysis.cluster().copies()).epoch(), SeenLimits.EPOCH_MARGIN);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        BatchEncoder.batches(best.end(), records, epoch, best.timestamp()).forEach(bytes::writeBytes);
+        BatchEncoder.batches(best.end(), records, epoch(analysis), best.timestamp()).forEach(bytes::writeBytes);
         return ByteBuffer.wrap(bytes.toByteArray());
     }
 

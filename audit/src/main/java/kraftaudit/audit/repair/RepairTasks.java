@@ -1,5 +1,6 @@
 package kraftaudit.audit.repair;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,20 +10,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.fix.Content;
+import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
-import kraftaudit.reader.batch.Scan;
-import kraftaudit.reader.capture.CapturedFile;
+import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.node.Disk;
-import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.audit.repair.RepairSteps.OnController;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.Step;
 
 /** The calls of the repair program for the steps of a repair, one for each log directory. */
-final class RepairTasks {
+final class RepairTasks implements RepairSteps.Calls {
+    private static final Content NO_SEGMENT = new Content(SegmentHeaders.name(0, ".log"), 0, 0);
+
     private final Analysis analysis;
     private final RestartModel model;
 
@@ -31,34 +38,64 @@ final class RepairTasks {
         this.model = model;
     }
 
-    /** The records that the controller which is furthest behind lacks, and then the batch. */
-    Attachment patch(Repair repair) {
-        BestLog best = model.best().orElseThrow();
-        long from = repair.controllers().stream().mapToLong(best::agreedUpTo).min().orElseThrow();
-        return Attachment.of("metadata", best.from(from), RepairRecords.after(best, repair.batch(), model, analysis));
+    @Override
+    public List<OnController> onControllers(Repair repair) {
+        List<OnController> tasks = new ArrayList<>();
+        if (!repair.controllers().isEmpty()) {
+            BestLog best = model.best().orElseThrow();
+            long from = repair.controllers().stream().mapToLong(best::agreedUpTo).min().orElseThrow();
+            ByteBuffer added = RepairRecords.after(best, repair, model, analysis);
+            Attachment patch = Attachment.of("metadata", best.from(from), added);
+            int highestEpoch = RepairRecords.addsRecords(best, repair) ? RepairRecords.epoch(analysis) - 1 : seenEpoch();
+            for (int node : repair.controllers()) {
+                long base = best.agreedUpTo(node);
+                Attachment own = Attachment.of("", best.from(base), added);
+                Content segment = new Content(SegmentHeaders.name(base, ".log"), own.copiedLength() + added.remaining(),
+                    Long.parseLong(own.checksum(), 16));
+                OnController calls = calls(repair, node, "\"$FIX\"/" + patch.name(), segment, base, highestEpoch);
+                tasks.add(new OnController(calls.install().with(patch), calls.release()));
+            }
+        }
+        for (int node : repair.cleared()) {
+            boolean overtaken = model.cluster().nodes().get(node).trace() == ClusterAtEnd.Trace.OVERTAKEN;
+            long end = overtaken ? Traces.startOfRepairs(log(node)) : Long.MAX_VALUE;
+            tasks.add(calls(repair, node, MetadataRepair.NO_RECORDS, NO_SEGMENT, end, seenEpoch()));
+        }
+        return tasks;
     }
 
-    /** @param step a {@link Step.Block} or a {@link Step.Install} */
-    Task onController(Step step, Attachment patch) {
-        BestLog best = model.best().orElseThrow();
-        int node = step.node();
-        long base = best.agreedUpTo(node);
-        long lacking = best.from(base).stream().mapToLong(Attachment.Slice::length).sum();
-        List<KeptLog.Part> segments = best.keptBy(node).segments();
-        KeptLog.Part kept = segments.get(segments.size() - 1);
-        CapturedFile last = best.copy(node).scan().keptSegments().stream().map(Scan::file).filter(file -> file.length() > 0)
-            .reduce((earlier, later) -> later).orElseThrow();
-        String arguments = Task.call("", patch.checksum(), patch.copiedLength() - lacking, base,
-            kept.file().offset().orElseThrow(), kept.length(), last.offset().orElseThrow(), last.length());
-        String command = (step instanceof Step.Block ? "block" : "install") + " \"$FIX\"/" + patch.name() + arguments;
+    private int seenEpoch() {
+        return SeenLimits.of(analysis.cluster().copies()).epoch();
+    }
+
+    private CopyHistory log(int node) {
+        return BrokerCopy.history(analysis.replicas().node(node).orElseThrow().node(), analysis.cluster()).orElseThrow();
+    }
+
+    /** @param end the node's own records stay up to this offset */
+    private OnController calls(Repair repair, int node, String records, Content added, long end, int highestEpoch) {
+        List<Content> planned = AsCopied.log(log(node));
+        Stream<Content> staying = end == Long.MAX_VALUE ? planned.stream().filter(Content::isSegment)
+            : BestLog.upTo(log(node), end).segments().stream().map(part -> AsCopied.start(part.file(), part.length()));
+        Content kept = staying.max(Comparator.comparing(Content::name)).orElse(NO_SEGMENT);
+        String arguments = " " + records + Task.call("", added.word(), kept.word(), highestEpoch)
+            + Task.call("", planned.stream().map(Content::word).toArray());
         BrokerCopy copy = analysis.replicas().node(node).orElseThrow();
-        Task.Done done = new Task.Done(node, "node" + node + "-metadata-" + patch.checksum());
-        Task task = task(copy, copy.node().disks().get(0), done.name(), command).causing(List.of(step)).with(patch);
-        return step instanceof Step.Block ? task : task.named(done);
+        Disk disk = copy.node().disks().get(0);
+        String name = name(copy, disk, "metadata-", arguments);
+        return new OnController(task(copy, disk, name, "install" + arguments).withReceipt(node, name)
+            .causing(repair.onController(node)),
+            task(copy, disk, name, "release" + arguments).causing(List.of(new Step.Release(node))));
     }
 
-    /** @param rescues {@link Step.Save}s and {@link Step.Cut}s */
-    List<Task> rescue(List<Step> rescues) {
+    /** Another plan, or the same one for later copies, has other names, so that its receipts do not count for this one. */
+    private String name(BrokerCopy node, Disk disk, String subject, String command) {
+        return "node" + node.id() + "-" + subject
+            + Integer.toHexString((command + disk.id() + analysis.last().offset() + node.metadataEnd()).hashCode());
+    }
+
+    @Override
+    public List<Task> rescue(List<Step> rescues) {
         Map<Disk, List<Step>> byDisk = new LinkedHashMap<>();
         rescues.stream().sorted(Comparator.comparingInt(Step::node))
             .forEach(step -> byDisk.computeIfAbsent(folder(step).disk().orElseThrow(), disk -> new ArrayList<>()).add(step));
@@ -66,16 +103,16 @@ final class RepairTasks {
         byDisk.forEach((disk, steps) -> {
             BrokerCopy node = analysis.replicas().node(steps.get(0).node()).orElseThrow();
             String command = "rescue" + steps.stream().map(step -> " \\\n   " + words(step)).collect(Collectors.joining());
-            String name = "node" + node.id() + "-" + Integer.toHexString((command + disk.id() + node.metadataEnd()).hashCode());
-            Task task = task(node, disk, name, command).causing(steps);
-            Task.Done done = new Task.Done(node.id(), name);
-            tasks.add(analysis.recovery().isPresent() ? task.leaving(done) : task.named(done));
+            String name = name(node, disk, "", command);
+            Task task = task(node, disk, name, command).causing(steps).withReceipt(node.id(), name);
+            tasks.add(analysis.recovery().isPresent() ? task.leaving(task.done().orElseThrow()) : task);
         });
         return tasks;
     }
 
-    /** Checks that the replicas which the batch calls complete are still as they were copied. A cut has its own receipt. */
-    List<Task> completeReplicas(Repair repair) {
+    /** A cut checks its folder itself. */
+    @Override
+    public List<Task> completeReplicas(Repair repair) {
         Set<Integer> down = Set.copyOf(model.cluster().down());
         Set<Replica> cut = repair.rescues().stream().filter(Step.Cut.class::isInstance).map(this::folder)
             .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
@@ -87,14 +124,16 @@ final class RepairTasks {
         List<Task> tasks = new ArrayList<>();
         byDisk.forEach((disk, replicas) -> {
             BrokerCopy node = analysis.replicas().node(replicas.get(0).broker()).orElseThrow();
-            String command = "holds" + replicas.stream().map(replica -> {
-                PartitionFolder.Tail tail = replica.folder().orElseThrow().tail().orElseThrow();
-                return " \\\n   " + Task.call("", replica.folderName(), tail.base(), tail.length());
-            }).collect(Collectors.joining());
-            String name = "node" + node.id() + "-holds-" + Integer.toHexString((command + disk.id()).hashCode());
-            tasks.add(task(node, disk, name, command).named(new Task.Done(node.id(), name)));
+            String command = "holds" + replicas.stream()
+                .map(replica -> " \\\n   " + Task.call("", replica.folderName(), shape(replica))).collect(Collectors.joining());
+            String name = name(node, disk, "holds-", command);
+            tasks.add(task(node, disk, name, command).withReceipt(node.id(), name));
         });
         return tasks;
+    }
+
+    private static String shape(Replica replica) {
+        return AsCopied.folder(replica.disk().orElseThrow(), replica.folder().orElseThrow()).word();
     }
 
     private Replica folder(Step step) {
@@ -107,9 +146,8 @@ final class RepairTasks {
 
     private String words(Step step) {
         Replica replica = folder(step);
-        PartitionFolder.Tail tail = replica.folder().orElseThrow().tail().orElse(new PartitionFolder.Tail(0, 0));
         long from = step instanceof Step.Cut cut ? cut.from() : ((Step.Save) step).from();
-        return Task.call("", step instanceof Step.Cut ? "cut" : "save", replica.folderName(), from, tail.base(), tail.length());
+        return Task.call("", step instanceof Step.Cut ? "cut" : "save", replica.folderName(), from, shape(replica));
     }
 
     private static Task task(BrokerCopy node, Disk disk, String name, String command) {

@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Replicas;
@@ -18,8 +20,12 @@ import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.ClusterAtEnd.Node;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.ClusterAtEnd.Process;
+import kraftaudit.replay.crash.ClusterAtEnd.Trace;
 import kraftaudit.replay.crash.Leadership;
+import kraftaudit.replay.crash.RepairPlanner;
+import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.state.ClusterState;
+import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 
 /**
@@ -42,7 +48,9 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
         boolean recovering = analysis.recovery().isPresent();
         boolean allRun = alsoCrashed.isEmpty() && ids.stream().noneMatch(id -> replicas.liveness(id).mayBeDown());
         // Without any partition folder, the plan of a recovery says what it cannot protect.
-        if (allRun || analysis.end().isEmpty() || recovering && !replicas.areExamined()) {
+        boolean unprotected = recovering && !replicas.areExamined()
+            && replicas.nodes().stream().noneMatch(copy -> copy.blank() || copy.isUnformatted());
+        if (analysis.end().isEmpty() || allRun && stuck(analysis).isEmpty() || unprotected) {
             return NONE;
         }
         Optional<BestLog> best = recovering ? Optional.empty() : BestLog.of(analysis, voters, forgetful);
@@ -53,14 +61,19 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
         Function<Integer, Node> node = id -> {
             Broker.Phase phase = phases.getOrDefault(id, Broker.Phase.UNREGISTERED);
             MetadataLog log = recovering ? MetadataLog.REPLACED : best.map(known -> known.status(id)).orElse(MetadataLog.UNFIT);
-            Process process = alsoCrashed.contains(id) ? Process.CRASHED : replicas.liveness(id).process();
-            return new Node(id, process, phase == Broker.Phase.ONLINE || phase == Broker.Phase.UNKNOWN, log);
+            Process process = alsoCrashed.contains(id) ? Process.CRASHED : replicas.states().process(id);
+            // A recovery moves each node's metadata log aside, with whatever is in its folder.
+            Trace trace = replicas.node(id).flatMap(copy -> BrokerCopy.history(copy.node(), analysis.cluster()))
+                .map(copy -> Traces.of(analysis.cluster(), copy)).orElse(Trace.NONE);
+            boolean unfenced = phase == Broker.Phase.ONLINE || phase == Broker.Phase.UNKNOWN;
+            return new Node(id, process, unfenced, log, recovering ? Trace.NONE : trace);
         };
         ids.forEach(id -> nodes.computeIfAbsent(id, node));
         List<Partition> partitions = new ArrayList<>();
         Map<String, Outlook> outlooks = new HashMap<>();
         for (Outlook outlook : replicas.outlooks()) {
-            Optional<Leadership> leadership = outlook.partition().filter(any -> isAffected(outlook, nodes))
+            Optional<Leadership> leadership = outlook.partition()
+                .filter(partition -> isAffected(outlook, nodes) || isStuck(replicas, partition))
                 .flatMap(replicas::leadership);
             if (leadership.isPresent() && outlooks.putIfAbsent(outlook.name(), outlook) == null) {
                 leadership.get().replicas().forEach(id -> nodes.computeIfAbsent(id, node));
@@ -69,7 +82,26 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
                 partitions.add(recovering ? partition.withRaisedEpoch() : partition);
             }
         }
-        return new RestartModel(new ClusterAtEnd(nodes, voters, partitions), outlooks, best);
+        ClusterAtEnd cluster = new ClusterAtEnd(nodes, voters, partitions);
+        return new RestartModel(best.filter(BestLog::endsWithRepair).map(log -> withSaved(cluster, log)).orElse(cluster),
+            outlooks, best);
+    }
+
+    private static ClusterAtEnd withSaved(ClusterAtEnd cluster, BestLog best) {
+        List<Step> rescues = RepairPlanner.plan(cluster, List.of(), Set.of()).rescues();
+        return !best.hasSaved(rescues) ? cluster : new ClusterAtEnd(cluster.nodes(), cluster.voters(), cluster.partitions(),
+            rescues.stream().filter(Step.Save.class::isInstance).map(Step.Save.class::cast).toList());
+    }
+
+    /** The partitions in which Kafka never elects a leader again by itself. */
+    public static List<Entity> stuck(Analysis analysis) {
+        return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
+            .filter(partition -> isStuck(analysis.replicas(), partition)).toList();
+    }
+
+    private static boolean isStuck(Replicas replicas, Entity partition) {
+        return partition.partitionState().isrCount() == 0
+            && replicas.leadership(partition).filter(Leadership::isStuck).isPresent();
     }
 
     /** A leader that came back from a crash can lack acknowledged messages, although Kafka calls its election clean. */
@@ -86,7 +118,7 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
         boolean led = leader != null && leader.isRunning();
         return outlook.replicas().stream().filter(replica -> nodes.containsKey(replica.broker())).anyMatch(replica -> {
             Process process = nodes.get(replica.broker()).process();
-            return process.mayHaveCrashed() || process == Process.STOPPED_CLEANLY && (!led || replica.folder().isPresent());
+            return process.mayHaveCrashed() || process != Process.RUNNING && (!led || replica.folder().isPresent());
         });
     }
 

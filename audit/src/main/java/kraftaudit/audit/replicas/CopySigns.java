@@ -24,6 +24,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 import kraftaudit.replay.nodes.NodeStates;
@@ -74,7 +75,8 @@ final class CopySigns {
         signs.put(Sign.HAS_PARTITIONS, node.hasFolders());
         signs.put(Sign.SEEN_RUNNING, seen.contains(CopyNotes.Kafka.RUNNING));
         signs.put(Sign.SAID_STOPPED, seen.contains(CopyNotes.Kafka.STOPPED) || cluster.options().wasStopped(copy.id()));
-        signs.put(Sign.BLOCKED, history.filter(BrokerCopy::isBlocked).isPresent());
+        signs.put(Sign.BLOCKED,
+            history.filter(log -> BrokerCopy.isBlocked(log) || RepairBatch.isOvertaken(cluster, log)).isPresent());
         signs.put(Sign.SOME_DISK_CLOSED, node.disks().stream().anyMatch(Disk::stoppedInOrder));
         signs.put(Sign.ALL_DISKS_CLOSED, node.disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
             .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(disk -> wasClosed(disk, copy, cluster, registration)));

@@ -7,14 +7,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Forecast;
 import kraftaudit.replay.crash.Leadership;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.ConfigResource;
@@ -33,7 +31,7 @@ final class ElectionForecast {
     private final ClusterState state;
     private final List<Integer> controllers;
     private final Map<Integer, ServerSettings> settings;
-    private final IntFunction<Liveness> liveness;
+    private final NodeStates states;
     private final Map<Integer, Broker.Phase> phases = new HashMap<>();
     private final boolean elr;
     private final boolean ignoresUnclean;
@@ -48,7 +46,7 @@ final class ElectionForecast {
     ElectionForecast(ClusterState state, Map<Integer, ServerSettings> settings, NodeStates states, OptionalInt newestLevel) {
         this.state = state;
         this.settings = settings;
-        liveness = states::liveness;
+        this.states = states;
         Stream<Integer> voters = states.voters().isEmpty() ? Stream.of(UNKNOWN_VOTER) : states.voters().stream();
         controllers = Stream.concat(voters, settings.keySet().stream().filter(id -> settings.get(id).isController())).distinct()
             .toList();
@@ -71,39 +69,43 @@ final class ElectionForecast {
 
     ClusterAtEnd.Node node(int broker) {
         boolean unfenced = phases.get(broker) == Broker.Phase.ONLINE || phases.get(broker) == Broker.Phase.UNKNOWN;
-        return new ClusterAtEnd.Node(broker, liveness.apply(broker).process(), unfenced, ClusterAtEnd.MetadataLog.UNFIT);
+        return new ClusterAtEnd.Node(broker, states.process(broker), unfenced, ClusterAtEnd.MetadataLog.UNFIT);
     }
 
     private Leadership.Rules rules(Entity partition) {
+        List<ConfigResource> topic = List.of(ConfigResource.topic(partition.topic().name()));
         // With ELR, which alone depends on it, Kafka keeps this setting in the metadata log.
-        int minIsr = controllers.stream().flatMap(id -> setting(partition, id, MIN_ISR, "1").stream())
-            .filter(value -> value.matches("[0-9]{1,9}")).mapToInt(Integer::parseInt).findFirst().orElse(1);
-        boolean unclean = !ignoresUnclean && controllers.stream().map(id -> setting(partition, id, UNCLEAN, "false"))
-            .anyMatch(value -> !value.orElse("unknown").equalsIgnoreCase("false"));
-        return new Leadership.Rules(elr, Math.min(minIsr, partition.partitionState().replicas().count()), unclean);
+        int minIsr = settings(topic, MIN_ISR, "1").flatMap(Optional::stream).filter(value -> value.matches("[0-9]{1,9}"))
+            .mapToInt(Integer::parseInt).findFirst().orElse(1);
+        return new Leadership.Rules(elr, Math.min(minIsr, partition.partitionState().replicas().count()), mayBeUnclean(topic));
+    }
+
+    /** @param topic empty for a topic that has no setting of its own */
+    boolean mayBeUnclean(List<ConfigResource> topic) {
+        return !ignoresUnclean
+            && settings(topic, UNCLEAN, "false").anyMatch(value -> value.filter("false"::equalsIgnoreCase).isEmpty());
     }
 
     /** Whether unclean election only counts as on because the files do not show that it is off. */
-    boolean isUncleanAssumed(Entity partition) {
-        return leadership(partition).rules().unclean() && controllers.stream()
-            .noneMatch(id -> setting(partition, id, UNCLEAN, "false").filter("true"::equalsIgnoreCase).isPresent());
+    boolean isUncleanAssumed(String name) {
+        List<ConfigResource> topic = List.of(ConfigResource.topic(name));
+        return mayBeUnclean(topic)
+            && settings(topic, UNCLEAN, "false").flatMap(Optional::stream).noneMatch("true"::equalsIgnoreCase);
     }
 
-    /**
-     * What a controller applies to a topic while it is the active one; empty if the files do not show it. A broker's own settings
-     * do not count.
-     */
-    private Optional<String> setting(Entity partition, int controller, String key, String byDefault) {
-        for (ConfigResource resource : List.of(ConfigResource.topic(partition.topic().name()), ConfigResource.broker(controller),
-            ConfigResource.ALL_BROKERS)) {
-            Value value = state.setting(resource, key);
-            if (value != Value.NONE) {
-                return value.isGiven() ? Optional.of(value.toString().trim()) : Optional.empty();
-            }
-        }
+    /** Any controller can be the active one. A broker's own settings do not count. */
+    private Stream<Optional<String>> settings(List<ConfigResource> topic, String key, String byDefault) {
+        return controllers.stream().map(id -> setting(topic, id, key, byDefault));
+    }
+
+    /** What a controller applies while it is the active one; empty if the files do not show it. */
+    private Optional<String> setting(List<ConfigResource> topic, int controller, String key, String byDefault) {
+        Optional<Value> stored = Stream.concat(topic.stream(),
+            Stream.of(ConfigResource.broker(controller), ConfigResource.ALL_BROKERS))
+            .map(resource -> state.setting(resource, key)).filter(value -> value != Value.NONE).findFirst();
         ServerSettings file = settings.get(controller);
-        if (file == null) {
-            return Optional.empty();
+        if (stored.isPresent() || file == null) {
+            return stored.filter(Value::isGiven).map(value -> value.toString().trim());
         }
         return file.leavesAtDefault(key) ? Optional.of(byDefault) : file.wholeValue(key).map(String::trim);
     }

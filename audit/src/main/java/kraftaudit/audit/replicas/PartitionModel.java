@@ -80,7 +80,8 @@ final class PartitionModel {
         boolean missed = folder.filter(this::missedUncleanLeader).isPresent();
         Optional<ReplicaLog> log = folder.isPresent() ? logs.of(folder.get(), !stoppedCleanly) : withoutFolder(broker);
         folder.ifPresent(found -> discardedAtStart(found, log, missed).ifPresent(leftovers::add));
-        boolean whole = log.filter(known -> known.folder().isEmpty() || known.end() < known.highWatermark()).isEmpty();
+        // A broker whose folder nobody has seen may have lost it since it stopped.
+        boolean whole = folder.isPresent() && log.filter(known -> known.end() < known.highWatermark()).isEmpty();
         return new ClusterAtEnd.Replica(broker, log, stoppedCleanly && whole, missed);
     }
 

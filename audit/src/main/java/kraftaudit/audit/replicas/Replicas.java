@@ -163,6 +163,18 @@ public final class Replicas {
             && Math.abs(node.lastTime() - change.at().timestamp()) < CHECKPOINT_LAG_MS);
     }
 
+    /** Whether a broker's checkpoints can know a partition. If its topic is newer, their line is that of an earlier one. */
+    public boolean mayHaveNoted(BrokerCopy node, Entity partition) {
+        return node.metadataEnd() == 0 || changes.stream().noneMatch(change -> change.entity().kind() == Kind.TOPIC
+            && change.action() == Action.CREATED && change.entity().id().equals(partition.id())
+            && change.at().timestamp() > node.node().lastTime() - CHECKPOINT_LAG_MS && wasDeleted(change.entity().name()));
+    }
+
+    private boolean wasDeleted(String topic) {
+        return changes.stream().anyMatch(change -> change.entity().kind() == Kind.TOPIC && change.action() == Action.DELETED
+            && change.entity().name().equals(topic));
+    }
+
     /**
      * The brokers that can become the first leader of a partition once those that are down start; -1 stands for none.
      *
@@ -172,9 +184,14 @@ public final class Replicas {
         return forecast().leaders(partition, absent);
     }
 
-    /** Whether unclean election counts as on for a partition only because the files do not show that it is off. */
-    public boolean isUncleanAssumed(Entity partition) {
-        return forecast().isUncleanAssumed(partition);
+    /** Whether unclean election counts as on for a topic only because the files do not show that it is off. */
+    public boolean isUncleanAssumed(String topic) {
+        return forecast().isUncleanAssumed(topic);
+    }
+
+    /** Whether unclean election may be on for a topic that has no setting of its own. */
+    public boolean mayElectUncleanlyByDefault() {
+        return forecast().mayBeUnclean(List.of());
     }
 
     /** Who leads a partition and who may; empty if the records that would tell are missing. */

@@ -152,12 +152,12 @@ public final class TriageText {
                 ## About the commands
 
                 Run each command on the nodes that its step names, as Kafka's user or as root, in the folder above
-                `fix`. The script needs Java 17. Set `OLD` to a folder outside the log directories: whatever is
+                this one. The script needs Java 17. Set `OLD` to a folder outside the log directories: whatever is
                 saved or moved aside goes there. If the script does not find a log directory, set `DATA` to it,
                 and run the step once for each. `COPIES` stands for the copies that were audited.
 
-                `sh fix/fix.sh --dry-run STEP` previews a step, and any step can be run again with the same `OLD`.
-                If the script prints STOPPED, do not go on.
+                `--dry-run` before the number of a step previews it, and any step can be run again with the same
+                `OLD`. If the script prints STOPPED, do not go on. Once Kafka has run again, this plan is spent.
 
                 """);
         }

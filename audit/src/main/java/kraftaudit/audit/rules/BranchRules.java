@@ -17,6 +17,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.history.QuorumSigns;
@@ -95,8 +96,9 @@ final class BranchRules {
         byId.forEach((id, clusters) -> {
             verdict.examined();
             List<Joint> joints = clusters.stream().flatMap(cluster -> Joint.of(input.analysis(cluster)).stream()).toList();
-            joints.forEach(joint -> verdict.broken(VIOLATION, Where.copy(joint.copy().id().name()).atOffset(joint.offset()),
-                "cluster id " + id, "one history", joint.words(), List.of(assess(input, joint))));
+            joints.forEach(joint -> verdict.broken(joint.hasOldMetadata() ? VIOLATION : NOTE,
+                Where.copy(joint.copy().id().name()).atOffset(joint.offset()), "cluster id " + id, "one history", joint.words(),
+                List.of(assess(input, joint))));
             if (clusters.size() > 1 && joints.isEmpty()) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
@@ -106,6 +108,11 @@ final class BranchRules {
     }
 
     private static Assessment assess(CaptureInput input, Joint joint) {
+        if (!joint.hasOldMetadata()) {
+            return Assessment.of(Urgency.OVER, joint, "The metadata log of " + joint.copy().id().name()
+                + " begins with an election of its own, and is the same as the others from offset " + joint.offset() + " on.")
+                .because("It had no metadata before that offset, so nothing was overwritten.");
+        }
         List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();
         List<CopyHistory> controllers = joint.second().copies().stream()
             .filter(copy -> voters.isEmpty() || voters.contains(copy.id().nodeId().orElse(-1))).toList();

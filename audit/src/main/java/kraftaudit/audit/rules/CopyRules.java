@@ -28,6 +28,7 @@ import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.FileReading;
@@ -116,8 +117,11 @@ final class CopyRules {
         }
         List<EpochRange> ranges = other.held().ranges();
         int first = Sorted.first(ranges.size(), i -> ranges.get(i).epoch() > epoch.getAsInt());
-        return first < ranges.size() && ranges.get(first).baseOffset() < proof.endOffset() ? Optional.of(ranges.get(first))
-            : Optional.empty();
+        // A repair with which a branch ends had no leader, so nobody went on from it.
+        long led = other.copies().stream().flatMap(name -> cluster.copy(name).stream()).mapToLong(Traces::startOfRepairs).max()
+            .orElse(Long.MAX_VALUE);
+        boolean moved = first < ranges.size() && ranges.get(first).baseOffset() < Math.min(led, proof.endOffset());
+        return moved ? Optional.of(ranges.get(first)) : Optional.empty();
     }
 
     /** The last epoch in which the records covered by a proof may have been committed: that of the evidence. */

@@ -205,18 +205,13 @@ final class EpochRules {
             }
             verdict.examined();
             int last = copy.held().lastEpoch().getAsInt();
-            if (state.get().leaderEpoch() < last && !isEpochOfRepair(input, last)) {
+            // Nobody voted in the epoch of a repair, and Kafka takes that epoch from the log when it starts.
+            if (state.get().leaderEpoch() < last && !RepairBatch.endsLogOf(copy)) {
                 verdict.broken(Where.file(copy.id().name(), copy.scan().quorumState().get().file())
                     .inEpoch(state.get().leaderEpoch()),
                     "leaderEpoch", last + " or above, the last epoch of the log", Integer.toString(state.get().leaderEpoch()));
             }
         }
-    }
-
-    /** Nobody voted in the epoch of a repair, and Kafka takes that epoch from the log when it starts. */
-    private static boolean isEpochOfRepair(ClusterInput input, int epoch) {
-        return input.cluster().main().stream().flatMap(main -> main.state().events().only(Event.ProducerIds.class))
-            .anyMatch(record -> RepairBatch.isSignature(record) && record.at().epoch() == epoch);
     }
 
     private static void leaderEpochs(ClusterInput input, Verdict verdict) {

@@ -26,6 +26,8 @@ import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.catalogue.Catalogue;
+import kraftaudit.replay.catalogue.Listing;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KnownMessage;
@@ -243,13 +245,23 @@ final class LoggedTrouble {
             return assessment;
         }
         if (!sameEvent.hasRepair(trouble)) {
-            String advice = cause(trouble).known().map(KnownMessage::advice).filter(text -> !text.isEmpty())
-                .orElse("Read the log entry that is cited above, with its stack trace and the lines before it.");
-            assessment = assessment.needs(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP,
-                assessment.nodes(), advice));
+            assessment = assessment.needs(advice(cause(trouble), urgency, assessment.nodes()));
         }
         boolean hasExited = urgency == Urgency.DOWN && trouble.kind() == Kind.DOWN;
         return hasExited ? assessment.needs(Action.start(assessment.nodes())) : assessment;
+    }
+
+    /** A restart is a step of its own, so that the planner and the gate see it. */
+    private List<Action> advice(LogEvent cause, Urgency urgency, List<Integer> ids) {
+        Optional<Listing> listing = Catalogue.builtIn().listings().stream()
+            .filter(entry -> cause.known().equals(Optional.of(entry.known())) && !entry.fix().isEmpty()).findFirst();
+        String fix = listing.map(Listing::fix)
+            .orElse("Read the log entry that is cited above, with its stack trace and the lines before it.");
+        return switch (listing.map(Listing::restart).orElse(Listing.Restart.NONE)) {
+            case NONE -> List.of(Action.of(urgency == Urgency.DOWN ? Action.Type.CHECK : Action.Type.FOLLOW_UP, ids, fix));
+            case NODE -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(ids));
+            case ALL -> List.of(Action.of(Action.Type.CHECK, ids, fix), Action.restart(nodes.all()));
+        };
     }
 
     /** A sentence with the record that had removed a credential when logins began to fail. */

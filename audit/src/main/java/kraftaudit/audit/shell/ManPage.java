@@ -34,7 +34,7 @@ public final class ManPage {
         section("ENVIRONMENT");
         term("NO_COLOR", "no colours, whatever its value, unless \\fB\\-\\-color=always\\fR");
         term("COLUMNS", "width of the terminal, where nothing else tells");
-        term("SOURCE_DATE_EPOCH", "the date of a case folder, in seconds since 1970");
+        term("SOURCE_DATE_EPOCH", "the date of a case folder or a recovery, in seconds since 1970");
         term("JAVA_HOME", "the Java that runs it, 17 or later");
         section("EXIT STATUS AND NOTES");
         paragraph(root.getCommandSpec().usageMessage().footer());

@@ -32,7 +32,7 @@ final class AddressChecks {
     private static final Pattern LOOPBACK = Pattern.compile("(?i).*://(localhost|127\\.[0-9.]+|\\[?::1]?):[0-9]+");
     private static final Action FIX = Action.of(Type.CHANGE_SETTING,
         "Give each broker its own address in advertised.listeners, one that the other "
-        + "brokers can reach, and restart them one by one. Elect no unclean leader: only the leaders have the messages.");
+        + "brokers can reach. Elect no unclean leader: only the leaders have the messages.");
 
     private AddressChecks() {
     }

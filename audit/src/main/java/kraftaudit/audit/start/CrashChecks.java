@@ -143,6 +143,12 @@ final class CrashChecks {
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
             .because("Kafka may elect a leader that is missing messages. The other replicas would then truncate their logs to "
                 + "match it. For example, " + example() + ".");
+        if (partitions(stakes.avoidable()).stream()
+            .map(name -> model.outlooks().get(name).partition().orElseThrow().topic().name())
+            .distinct().anyMatch(analysis.replicas()::isUncleanAssumed)) {
+            diagnosis = diagnosis.because("Unclean leader election counts as on, because the files do not show the settings of "
+                + "every controller.");
+        }
         Set<String> undecided = Set.copyOf(partitions(stakes.unknown()));
         List<Loss> saved = stakes.unavoidable().stream()
             .filter(loss -> loss.kind() != Loss.Kind.GAP && !undecided.contains(loss.partition())).toList();

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
@@ -43,7 +44,7 @@ final class Discards {
     /** One problem for each broker and reason. */
     static List<Problem> of(Analysis analysis, RestartModel model, List<Loss> losses) {
         Discards discards = new Discards(Nodes.of(analysis), model,
-            !losses.isEmpty() && EarlierRepairs.marks(analysis).findAny().isPresent());
+            !losses.isEmpty() && Traces.marks(analysis.cluster()).findAny().isPresent());
         Map<Group, List<Loss>> groups = losses.stream().collect(Collectors.groupingBy(
             loss -> new Group(loss.broker(), discards.reason(loss)),
             () -> new TreeMap<>(Comparator.comparing(Group::reason).thenComparingInt(Group::broker)), Collectors.toList()));

@@ -5,15 +5,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.repair.AsCopied;
 import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.reader.node.Disk;
+import kraftaudit.reader.node.FolderName;
+import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.crash.Step;
 
@@ -28,6 +33,7 @@ final class DiskCommands {
     private final List<String> lines = new ArrayList<>();
     private final List<String> edits = new ArrayList<>();
     private final List<Step> effects = new ArrayList<>();
+    private Map<String, PartitionFolder> folders;
     private String newIdentity = "";
 
     DiskCommands(BrokerCopy node, Disk disk) {
@@ -49,8 +55,19 @@ final class DiskCommands {
         return Quote.shell("./" + name);
     }
 
+    /** Empty for anything but a partition folder, and for one that a running broker may have written to since. */
+    private String shape(String name) {
+        if (folders == null) {
+            folders = disk.contents().folders().stream()
+                .collect(Collectors.toMap(folder -> folder.file().ownName(), folder -> folder, (first, second) -> first));
+        }
+        PartitionFolder folder = folders.get(name);
+        boolean isUnused = folder != null && Set.of(FolderName.Mark.STRAY, FolderName.Mark.DELETE).contains(folder.name().mark());
+        return folder == null || node.changing() && !isUnused ? "" : AsCopied.folder(disk, folder).word();
+    }
+
     DiskCommands moveOut(String name) {
-        edits.add(Task.call("aside", name));
+        edits.add(Task.call("aside", name, shape(name)));
         String into = "\"$keep\"/";
         if (name.contains("/")) {
             into += Quote.shell(name.substring(0, name.lastIndexOf('/'))) + "/";
@@ -88,7 +105,7 @@ final class DiskCommands {
     }
 
     DiskCommands copyOut(String name) {
-        edits.add(Task.call("copy", name));
+        edits.add(Task.call("copy", name, shape(name)));
         lines.add("run cp -Rp " + here(name) + " \"$keep\"/");
         return this;
     }
@@ -100,7 +117,7 @@ final class DiskCommands {
     }
 
     DiskCommands rename(String from, String to) {
-        edits.add(Task.call("rename", from, to));
+        edits.add(Task.call("rename", from, to, shape(from)));
         lines.add("[ ! -e " + here(to) + " ] || no " + Quote.shell(to + " exists"));
         lines.add("run mv " + here(from) + " " + here(to));
         return this;
@@ -108,7 +125,7 @@ final class DiskCommands {
 
     /** The program replaces a file in one move, so it does not take the former one away first. */
     DiskCommands write(String name, List<String> content) {
-        edits.removeIf(Task.call("aside", name)::equals);
+        edits.removeIf(Task.call("aside", name, "")::equals);
         edits.add(Task.call("write", name, content.size()) + Task.call("", content.toArray()));
         lines.add("run " + Task.call("write_file", Stream.concat(Stream.of(name), content.stream()).toArray()));
         return this;

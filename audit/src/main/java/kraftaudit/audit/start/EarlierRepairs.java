@@ -1,49 +1,92 @@
 package kraftaudit.audit.start;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.RepairActions;
+import kraftaudit.audit.repair.RepairRecords;
+import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.crash.ClusterAtEnd.Trace;
 import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ConfigResource;
+import kraftaudit.replay.state.Entity;
 
-/** N06: the traces of a repair that one of our plans made or began. */
+/** N06: where a repair stands that one of our plans made or began. The plan adds the steps that finish it or take it out. */
 final class EarlierRepairs {
-    private EarlierRepairs() {
+    private final Analysis analysis;
+    private final Nodes nodes;
+    private final List<Event.ProducerIds> marks;
+
+    private EarlierRepairs(Analysis analysis) {
+        this.analysis = analysis;
+        nodes = Nodes.of(analysis);
+        marks = Traces.marks(analysis.cluster()).toList();
     }
 
     static List<Problem> of(Analysis analysis) {
+        EarlierRepairs repairs = new EarlierRepairs(analysis);
         List<Problem> found = new ArrayList<>();
-        List<BrokerCopy> blocked = analysis.replicas().nodes().stream()
-            .filter(node -> BrokerCopy.history(node.node(), analysis.cluster()).filter(BrokerCopy::isBlocked).isPresent())
-            .toList();
-        blocked.forEach(node -> found.add(Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node,
-            "a repair was begun there and not finished", CrashChecks.FOLLOW_THE_PLAN).assessed(assessment -> assessment
-                .because("The file " + MetadataRepair.BLOCK
-                    + " in its metadata log folder keeps it from starting until then."))));
-        marks(analysis).filter(any -> blocked.isEmpty()).forEach(mark -> found.add(done(analysis, mark)));
+        repairs.with(Trace.OVERTAKEN).forEach(node -> found.add(repairs.overtaken(node)));
+        repairs.with(Trace.BLOCKED).forEach(node -> found.add(repairs.blocked(node)));
+        repairs.marks.forEach(mark -> found.add(repairs.done(mark)));
+        repairs.stuck().ifPresent(found::add);
         return found;
     }
 
-    /** The last record of each repair in the metadata log. */
-    static Stream<Event.ProducerIds> marks(Analysis analysis) {
-        return analysis.cluster().main().stream().flatMap(main -> main.state().events().only(Event.ProducerIds.class))
-            .filter(RepairBatch::isSignature);
+    private List<BrokerCopy> with(Trace trace) {
+        CaptureHistory cluster = analysis.cluster();
+        return analysis.replicas().nodes().stream()
+            .filter(node -> BrokerCopy.history(node.node(), cluster).filter(log -> Traces.of(cluster, log) == trace).isPresent())
+            .toList();
     }
 
-    private static Problem done(Analysis analysis, Event.ProducerIds mark) {
+    private List<Integer> ids(Trace trace) {
+        return with(trace).stream().map(BrokerCopy::id).toList();
+    }
+
+    private Problem overtaken(BrokerCopy node) {
+        List<Integer> all = ids(Trace.OVERTAKEN);
+        String summary = "Do not start " + nodes.name(all) + ": " + (all.size() == 1 ? "it has" : "they have")
+            + " a repair that the quorum went on without.";
+        return Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node, "it has a repair that the quorum went on without",
+            CrashChecks.FOLLOW_THE_PLAN).assessed(own -> Assessment.of(Urgency.ACT_NOW, Trace.OVERTAKEN, summary).about(all)
+                .as(Role.CAUSE).needs(own.actions())
+                .because("The repair has a much higher leader epoch, so that node would win the next election. Every other node "
+                    + "would then halt, because it has committed other records."));
+    }
+
+    private Problem blocked(BrokerCopy node) {
+        List<Integer> all = ids(Trace.BLOCKED);
+        String summary = "A repair was begun and is not finished: " + nodes.name(all) + Names.verb(all.size(), "is", "are")
+            + " still blocked.";
+        return Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node, "a repair was begun there and not finished",
+            CrashChecks.FOLLOW_THE_PLAN).assessed(own -> Assessment.of(Urgency.ACT_NOW, Trace.BLOCKED, summary).about(all)
+                .as(Role.CAUSE).needs(own.actions())
+                .because("The file " + MetadataRepair.BLOCK + " in the metadata log's folder keeps Kafka from starting. Do not "
+                    + "remove it by hand: the steps below do that once it is safe."));
+    }
+
+    private Problem done(Event.ProducerIds mark) {
         String what = "someone ran a kraft-audit repair script on the metadata log, some time after "
             + TimeWords.second(mark.at().timestamp());
         Assessment assessment = Assessment.of(Urgency.OVER, mark, IncidentWords.sentence(what)).at(mark.at().timestamp())
@@ -51,10 +94,57 @@ final class EarlierRepairs {
             .because("The repair made the most complete replicas the leaders. Kafka may call the first elections after it "
                 + "unclean, but they lose nothing.");
         if (mark.at().offset() == analysis.last().offset()) {
-            Nodes nodes = Nodes.of(analysis);
-            assessment = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The repair is in the metadata log, and no quorum has "
-                + "started from it yet.").as(Assessment.Role.CAUSE).needs(Action.start(nodes.all()));
+            assessment = beforeStart();
         }
-        return new Problem(CrashChecks.RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment));
+        return new Problem(CrashChecks.RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(),
+            Optional.of(assessment.needs(RepairActions.restoreSetting(overridden(mark)).stream().toList())));
+    }
+
+    private Assessment beforeStart() {
+        if (!ids(Trace.BLOCKED).isEmpty()) {
+            return Assessment.of(Urgency.ACT_NOW, Trace.BLOCKED, "").as(Role.DETAIL);
+        }
+        String summary = Nodes.model(analysis).cluster().isUnsettled()
+            ? "A repair was begun, and the files do not show it on all the controllers that need it."
+            : "The repair is in the metadata log, and no quorum has started from it yet.";
+        return Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, summary).as(Role.CAUSE).needs(Action.start(nodes.all()));
+    }
+
+    /** The topics that still have the setting of a repair, and may have allowed unclean election before it. */
+    private Map<Entity, Boolean> overridden(Event.ProducerIds mark) {
+        Map<String, Change> last = new LinkedHashMap<>();
+        for (Change change : analysis.journal().changes()) {
+            if (change.has(RepairRecords.UNCLEAN_ELECTION)) {
+                change.entity().resource().filter(ConfigResource::isTopic).ifPresent(topic -> last.put(topic.name(), change));
+            }
+        }
+        Map<Entity, Boolean> topics = new LinkedHashMap<>();
+        last.forEach((name, change) -> analysis.end().flatMap(end -> end.topic(name)).ifPresent(topic -> {
+            boolean ownSetting = change.of(RepairRecords.UNCLEAN_ELECTION).before().isGiven();
+            if (change.at().epoch() == mark.at().epoch() && (ownSetting || analysis.replicas().mayElectUncleanlyByDefault())) {
+                topics.put(topic, ownSetting);
+            }
+        }));
+        return topics;
+    }
+
+    /** The repair of an earlier release could cause this on Kafka 4.0 and 4.1.0. */
+    private Optional<Problem> stuck() {
+        List<String> partitions = RestartModel.stuck(analysis).stream().map(Entity::name).toList();
+        if (partitions.isEmpty() || analysis.recovery().isPresent()) {
+            return Optional.empty();
+        }
+        String what = Names.partitions(partitions.stream()) + Names.verb(partitions.size(), "stays", "stay")
+            + " offline, because Kafka has no replica left that it may elect";
+        Object outage = analysis.unplanned().stream().filter(Incident::lasts).<Object>map(incident -> incident).findFirst()
+            .orElse(EarlierRepairs.class);
+        Assessment assessment = Assessment.of(Urgency.DOWN, outage, IncidentWords.sentence(what)).as(Role.CAUSE)
+            .affecting(partitions)
+            .because("No replica is in sync or eligible, and the last leader is not known."
+                + (marks.isEmpty() ? ""
+                    : " The repair of an earlier release of kraft-audit can cause that on Kafka 4.0 and 4.1.0."))
+            .because("An unclean election could choose a replica that lacks messages. The repair elects the most complete one.");
+        return Optional.of(new Problem(CrashChecks.RULE, Effect.BROKEN, -1, Where.nowhere(), what, List.of(),
+            Optional.of(assessment)));
     }
 }

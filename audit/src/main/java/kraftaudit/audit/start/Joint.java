@@ -47,6 +47,13 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
         return joints;
     }
 
+    /** The nodes whose metadata logs were given, but belong to another history of this cluster. */
+    public static List<Integer> inOtherHistories(Analysis analysis) {
+        return analysis.neighbours().stream().map(Analysis::cluster)
+            .filter(other -> !Collections.disjoint(other.clusterIds(), analysis.cluster().clusterIds()))
+            .flatMap(other -> other.copies().stream()).flatMapToInt(copy -> copy.id().nodeId().stream()).boxed().toList();
+    }
+
     /** A node truncates whole batches, which can leave a gap just before the joint. */
     private static long afterGap(CopyHistory copy, long offset, CaptureHistory second) {
         return copy.held().gaps().stream().mapToLong(EpochRange::endOffset).filter(end -> end <= offset
@@ -68,6 +75,12 @@ public record Joint(CopyHistory copy, long offset, CaptureHistory first, Capture
 
     private static List<Long> mark(RecordAt at) {
         return List.of(at.offset(), (long) at.epoch(), at.timestamp());
+    }
+
+    /** Whether the first history has metadata of its own. A node that only led alone for a moment wrote none. */
+    public boolean hasOldMetadata() {
+        return first.copies().size() > 1 || copy.held().startOffset() > 0
+            || copy.epochs().stream().anyMatch(epoch -> epoch.firstData().filter(at -> at.offset() < offset).isPresent());
     }
 
     /** What happened and what to do at once, as sentences. */

@@ -18,6 +18,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
@@ -134,7 +135,9 @@ final class MissingMessages {
         boolean mayBeRenamed = disks.stream().anyMatch(disk -> !disk.misnamed().isEmpty())
             || model.outlooks().get(partition.name()).replicas().stream()
                 .anyMatch(other -> other.broker() == replica.broker() && other.folder().isPresent());
-        return mayBeRenamed ? 0
+        boolean ofThisTopic = analysis.replicas().node(replica.broker()).stream().allMatch(node -> analysis.replicas()
+            .mayHaveNoted(node, model.outlooks().get(partition.name()).partition().orElseThrow()));
+        return mayBeRenamed || !ofThisTopic ? 0
             : disks.stream().flatMapToLong(disk -> disk.offsets().highWatermark(partition.name()).stream()).max().orElse(0);
     }
 
@@ -179,7 +182,7 @@ final class MissingMessages {
         if (losses == committed) {
             assessment = withCause(assessment);
         }
-        if (losses == committed && EarlierRepairs.marks(analysis).findAny().isPresent()) {
+        if (losses == committed && Traces.marks(analysis.cluster()).findAny().isPresent()) {
             assessment = assessment.because("An earlier repair may have saved some of them: look in its backup folder (OLD).");
         }
         return Optional.of(new Problem(LostMessages.RULE, urgency == Urgency.LOST ? Problem.Effect.LOST : Problem.Effect.NOTE, -1,
@@ -206,8 +209,11 @@ final class MissingMessages {
             .collect(Collectors.joining("; "));
         Assessment assessment = Assessment.of(Urgency.UNCERTAIN, MissingMessages.class, IncidentWords.sentence(what))
             .affecting(names)
-            .because("Kafka aborts a transaction whose commit is lost. Its messages stay in the log, but consumers with "
-                + "read_committed skip them. No repair can prevent that.");
+            .because("If the coordinator has lost the commit too, Kafka aborts the transaction, and consumers with "
+                + "read_committed skip its messages. Otherwise it hangs, and they get nothing more from the partition.")
+            .needs(Action.of(Action.Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each broker. The "
+                + "tool only lists those that are older than 15 minutes. End each with `kafka-transactions.sh abort`.")
+                .run("kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID"));
         return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,
             List.of(), Optional.of(assessment)));
     }

@@ -13,17 +13,18 @@ import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
-import kraftaudit.replay.crash.Step;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.Step;
 
 /**
  * N06: what the repair of an earlier release has left. It took away a controller's file of leader epochs, and Kafka builds that
@@ -41,7 +42,7 @@ final class RepairDamage {
     }
 
     static List<Problem> of(Analysis analysis) {
-        if (analysis.recovery().isPresent() || EarlierRepairs.marks(analysis).findAny().isEmpty()) {
+        if (analysis.recovery().isPresent() || Traces.marks(analysis.cluster()).findAny().isEmpty()) {
             return List.of();
         }
         RepairDamage damage = new RepairDamage(analysis);
@@ -99,8 +100,8 @@ final class RepairDamage {
         if (nodes.liveness(node.id()).mayBeDown()) {
             return Action.of(Type.REPAIR_FILES, List.of(node.id()), "Give the controller its leader epochs back.").with(task);
         }
-        return Action.of(Type.RESTART, List.of(node.id()), "Give the controller its leader epochs back, one node at a time: stop "
-            + "Kafka, run the command, and start Kafka again.").with(task);
+        return Action.of(Type.REPAIR_IN_TURN, List.of(node.id()), "Give the controller its leader epochs back, one node at a "
+            + "time: stop Kafka, run the command, and start Kafka again.").with(task);
     }
 
     private Problem atRisk(BrokerCopy node, List<BrokerCopy> all) {

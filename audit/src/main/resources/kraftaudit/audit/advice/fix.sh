@@ -1,4 +1,6 @@
 #!/bin/sh
+{ # The shell reads up to the closing brace before it runs anything, so a copy that was cut off fails.
+#
 # The commands for the steps of PLAN.md. Run it on the nodes that a step names, as Kafka's user or as root:
 #
 #     sh fix.sh --dry-run STEP     checks everything, and prints what it would change
@@ -50,3 +52,4 @@ case ${1:-} in
   *) echo "usage: sh $0 [--dry-run] STEP, where STEP is one of: @NUMBERS@" >&2; exit 2 ;;
 esac
 case $DRY_RUN$1 in [0-9]*) echo "Step $1 is done here." >&2 ;; esac
+}

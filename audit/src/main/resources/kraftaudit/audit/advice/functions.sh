@@ -149,7 +149,9 @@ program() {
   [ -z "${DRY_RUN:-}" ] || mode=dry
   [ -z "${VERIFY:-}" ] || mode=verify
   LC_ALL=C.UTF-8 "$java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$FIX/fix.jar" kraftaudit.audit.fix.Fix \
-    "$mode" "$PWD" "${OLD:-}" "$@"
+    "$mode" "$PWD" "${OLD:-}" "$@" && return
+  [ $? = 4 ] || no 'fix.jar did not run to its end: copy the folder of the plan again, check for Java 17, and repeat this step'
+  exit 1
 }
 
 # report_failure NAME prints a line if this part fails, which overrules what an earlier run has added to verified.txt.
@@ -160,6 +162,7 @@ report_failure() {
 
 # all_verified NAME... reads what the nodes printed when they verified their parts. Each name begins with its node.
 all_verified() {
+  [ ! -t 0 ] || no 'this step reads the receipts of all nodes: end the command with < verified.txt'
   said=$(tr -d '\r')
   missing=$(for name in "$@"; do
     last=$said
@@ -167,8 +170,7 @@ all_verified() {
     case $last in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
   done | sed 's/node//' | sort -nu)
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
-  echo 'The repair is complete; start the nodes.'
-  echo 'Start them with the remaining steps of the plan, in order. Some of those steps may still have to prepare a node.'
+  echo 'The repair is complete. Go on with the remaining steps of the plan, in order.'
 }
 
 # id_ranges 1 2 3 7 prints "1 to 3, 7".

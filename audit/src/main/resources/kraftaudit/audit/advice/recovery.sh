@@ -111,31 +111,45 @@ replace_log() {
   change "$DATA" "$keep/before" log "$@" >/dev/null
 }
 
-# must_have_new_log BYTES
+# compare log|segments FOLDER COMPLAINT CONTENT... stops unless a metadata log has exactly these files, byte for byte.
+compare() (
+  cd "$FIX"
+  DRY_RUN=yes VERIFY=
+  program compare "$node" '' '' "$@" >/dev/null
+)
+
+# must_have_new_log CONTENT...
 must_have_new_log() {
   new=$FIX/node$node
-  is_directory "$new" "$node" "$cluster" '' && grep -qF "\"leaderEpoch\":$new_epoch," "$new/__cluster_metadata-0/quorum-state" &&
-    [ "$(cat "$new"/__cluster_metadata-0/0* | wc -c)" -eq "$1" ] || no "$new is incomplete, or from another plan"
+  is_directory "$new" "$node" "$cluster" '' && grep -qF "\"leaderEpoch\":$new_epoch," "$new/__cluster_metadata-0/quorum-state" ||
+    no "$new is incomplete, or from another plan"
+  compare log "$new/__cluster_metadata-0" "$new is incomplete, or from another plan" "$@"
 }
 
 must_be_disk() {
   is_directory "$DATA" "$node" "$cluster" "$1" || no 'this is not the disk that was copied'
 }
 
-log_must_have_length() {
-  is_begun || [ "$(cat "$log"/*.log 2>/dev/null | wc -c)" -eq "$1" ] ||
-    no 'the metadata log has changed since it was copied: copy the node again, and run recover again'
+# must_have_segments CONTENT...
+must_have_segments() {
+  is_begun || compare segments "$log" 'the metadata log has changed since it was copied: copy the node again, and run recover again' "$@"
 }
 
-# must_have_whole_log LENGTH passes if the node has started from the new log, or has all of its segments and checkpoints.
+must_not_have_run() {
+  [ -n "$DRY_RUN" ] || [ "$(known_epoch)" -le "$new_epoch" ] ||
+    no 'Kafka has run on this node since the recovery, so the plan is spent: copy the nodes again and repeat the audit'
+}
+
+# must_have_whole_log CONTENT... passes if the node has the new log, and has not started from it yet.
 must_have_whole_log() {
-  [ "$(known_epoch)" -gt "$new_epoch" ] || [ "$(cat "$log"/0*.log "$log"/0*.checkpoint 2>/dev/null | wc -c)" -eq "$1" ] ||
-    no 'the new metadata log has changed since it was put in place: copy the nodes again, and get a new plan'
+  must_not_have_run
+  [ -n "$DRY_RUN" ] || compare log "$log" 'the new metadata log has changed since it was put in place: copy the nodes again, and get a new plan' "$@"
 }
 
+# skip_if_placed CONTENT...
 skip_if_placed() {
   [ -e "$keep/done" ] && [ "$(known_epoch)" -ge "$new_epoch" ] || return 0
-  must_have_whole_log "$1"
+  must_have_whole_log "$@"
   echo "node $node: done before"
   exit 0
 }
@@ -281,10 +295,10 @@ rename_stray() {
   [ "$rivals" = "$1" ] || no "move all but the right one of these out of the log directories: $rivals"
   if [ -n "$live" ]; then
     (cd "${1%/*}" && must_start_at "$name" 0)
-    change "${live%/*}" "$keep.indexes" rename "$name" "$short.$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')-stray"
+    change "${live%/*}" "$keep.indexes" rename "$name" "$short.$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')-stray" ''
     if [ -n "$DRY_RUN" ]; then echo "would then rename $1 to $name"; return; fi
   fi
-  change "${1%/*}" "$keep.indexes" indexes "${1##*/}" rename "${1##*/}" "$name"
+  change "${1%/*}" "$keep.indexes" indexes "${1##*/}" rename "${1##*/}" "$name" ''
 }
 
 # The old metadata knows neither the leader epochs nor the producer ids of newer messages. Replicas would discard those messages
@@ -318,7 +332,7 @@ put_back() {
   if [ -e "$keep/before/meta.properties" ]; then
     set -- put meta.properties "$keep/before/meta.properties"
   elif [ -e "$keep/identity" ]; then
-    set -- aside meta.properties
+    set -- aside meta.properties ''
   else
     set --
   fi

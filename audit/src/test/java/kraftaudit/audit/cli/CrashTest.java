@@ -54,9 +54,9 @@ class CrashTest {
     @Test
     void afterAPowerLossThePlanCanBeFollowed() {
         String said = Ran.run("audit", "--stopped", Captures.folder("power-loss-before").toString()).flat();
-        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped", "Block Kafka",
-            "Make Kafka elect the most complete replica as leader in 14 partitions", "Start nodes 1, 2 and 3, in "
-                + "any order");
+        assertInOrder(said, "Keep nodes 1, 2 and 3 stopped",
+            "Make Kafka elect the most complete replica as leader in 14 partitions", "Verify the repair", "Lift the block",
+            "Start nodes 1, 2 and 3, in any order");
     }
 
     /** Real Kafka was started as it was, and destroyed messages of orders-1. Broker 13 had a disk from an earlier snapshot. */
@@ -81,7 +81,7 @@ class CrashTest {
     void aFolderThatWaitsForDeletionIsSavedIfItIsLongerThanEveryReplica() {
         String said = Ran.run("audit", Captures.folder("crash-after-reassignment").toString()).flat();
         assertTrue(said.contains("clicks-2 offsets 0 to 3"), said);
-        assertInOrder(said, "13: Save the messages that Kafka would discard", "Start controller 1 and brokers 11, 12 and 13");
+        assertInOrder(said, "13, in any order:", "also saves the messages", "Start controller 1 and brokers 11, 12 and 13");
     }
 
     /** The disk of broker 13 is from before the topic was created again. Real Kafka elected it, with an empty log. */
@@ -106,7 +106,7 @@ class CrashTest {
     @Test
     void aNodeThatOutlivedTheQuorumKeepsRunning() {
         String said = Ran.run("audit", "--stopped=1,3", Captures.folder("short-tail-before").toString()).flat();
-        assertInOrder(said, "On nodes 1 and 3: Make Kafka elect the most complete replica", "Start nodes 1 and 3, in any order");
+        assertInOrder(said, "On nodes 1 and 3, in any order: Make Kafka elect", "Start nodes 1 and 3, in any order");
         assertFalse(said.contains("Stop Kafka"), said);
     }
 

@@ -53,8 +53,7 @@ class IncompleteCopiesTest {
         Files.createDirectory(folder.resolve("node2/data"));
         String said = audit();
         assertTrue(said.contains("--cluster-id=_PmkTccWaRrNq6G4qRJkZQ --no-initial-controllers"), said);
-        assertTrue(said.contains("On nodes 1 and 3: Make Kafka elect the most complete replica") && said.contains("Only then "
-            + "start node 2"),
+        assertTrue(said.contains("On nodes 1 and 3, in any order: Make Kafka elect") && said.contains("Only then start node 2"),
             said);
         assertFalse(said.contains("Collect the files") || said.contains("by hand or with this command"), said);
     }

@@ -83,7 +83,7 @@ class LogHoleTest {
         zero(1, 1);
         String said = Ran.run("partitions", "--stopped", "--topic", "orders-3", capture.toString()).flat();
         assertTrue(said.contains("best replica on broker 1"), said);
-        assertTrue(said.contains("2: Save the messages that Kafka would discard") && said.contains("orders-3 offsets 596 to 741"),
+        assertTrue(said.contains("saves the messages that Kafka would discard") && said.contains("orders-3 offsets 596 to 741"),
             said);
         assertFalse(said.matches(".*LOST [^.]*orders-3.*"), "what can still be saved is not lost: " + said);
     }

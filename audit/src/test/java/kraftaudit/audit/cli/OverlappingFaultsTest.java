@@ -123,6 +123,6 @@ class OverlappingFaultsTest {
         JsonNode audit = audit("--stopped=2", POWER_LOSS);
 
         assertHas(audit.get("diagnoses").toString(), "If nodes 1 and 3 have crashed");
-        assertEquals(List.of("CHECK []", "START [2]", "FOLLOW_UP [2]"), steps(audit));
+        assertEquals(List.of("CHECK []", "CHECK []", "START [2]", "FOLLOW_UP [2]"), steps(audit));
     }
 }

@@ -261,7 +261,7 @@ class SecondDefectTest {
         log[position] ^= 1;
         Files.write(folder.resolve(node).resolve(METADATA), log);
         has(plan(folder, "--stopped"), "move __cluster_metadata-0 out of the log directory",
-            "On nodes " + others + ": Make Kafka elect the most complete replica",
+            "Make Kafka elect the most complete replica", "On nodes " + others + ": Lift the block",
             "Start nodes " + others);
     }
 
@@ -339,8 +339,8 @@ class SecondDefectTest {
         for (String node : List.of("node1", "node11", "node12", "node13")) {
             assertEquals(0, collect(archives.resolve(node + ".tar"), folder.resolve(node)));
         }
-        has(plan(archives), "On broker 13: Save the messages", "LOST", "committed offsets. You can still save a copy from "
-            + "node13");
+        has(plan(archives), "and 13, in any order:", "also saves the messages", "LOST",
+            "committed offsets. You can still save a copy from node13");
     }
 
     @Test

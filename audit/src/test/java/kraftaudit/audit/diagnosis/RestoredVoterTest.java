@@ -15,7 +15,8 @@ class RestoredVoterTest {
     private static List<String> plan(List<Integer> restored) {
         List<Integer> all = List.of(1, 2, 3);
         Nodes nodes = new Nodes(new QuorumAtEnd(all, all, List.of(), restored, 0, 0, List.of(), List.of()), List.of(), all,
-            Map.of(1, Liveness.STOPPED, 2, Liveness.STOPPED, 3, Liveness.OLDER_DISK), List.of(), List.of(), List.of());
+            Map.of(1, Liveness.STOPPED, 2, Liveness.STOPPED, 3, Liveness.OLDER_DISK), List.of(), List.of(), List.of(),
+            List.of());
         return Planner.ordered(nodes, List.of(Action.start(all))).stream().map(step -> step.type() + " " + step.nodes()).toList();
     }
 

@@ -179,7 +179,7 @@ public final class CauseBenchmark {
             case 0 -> restart(List.of(bed.any(bed.nodes())));
             case 1 -> restart(bed.machines.layout().isCombined() ? bed.nodes() : List.of(broker));
             case 2, 3 -> bed.reassign(bed.brokers().indexOf(broker), broker);
-            case 4 -> bed.clients.createScratchAgain();
+            case 4 -> bed.clients.createScratchAgain(() -> true);
             default -> bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.ORDERS), "retention.ms", "86400000");
         }
         bed.clients.awaitWrites(Clients.partitions().get(0));

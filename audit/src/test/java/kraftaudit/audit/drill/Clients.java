@@ -105,8 +105,12 @@ final class Clients implements AutoCloseable {
         });
     }
 
-    /** Nobody expects the messages of a deleted topic back. */
-    void createScratchAgain() throws Exception {
+    /**
+     * Nobody expects the messages of a deleted topic back.
+     *
+     * @param meanwhile is done once the topic exists again
+     */
+    void createScratchAgain(Attempt meanwhile) throws Exception {
         firstOfScratch = Integer.MAX_VALUE;
         await("scratch is gone", () -> {
             if (admin.listTopics().names().get().contains(SCRATCH)) {
@@ -116,6 +120,7 @@ final class Clients implements AutoCloseable {
             return true;
         });
         create(SCRATCH);
+        meanwhile.succeeds();
         awaitInSync();
         firstOfScratch = numbers.get() + 1;
     }
@@ -149,6 +154,8 @@ final class Clients implements AutoCloseable {
     }
 
     void beginWriting() {
+        writing = true;
+        writers.clear();
         writers.add(new Thread(() -> keepWriting(false)));
         writers.add(new Thread(() -> keepWriting(true)));
         writers.forEach(Thread::start);
@@ -256,6 +263,20 @@ final class Clients implements AutoCloseable {
             });
         }
         return read;
+    }
+
+    /** Whether a consumer that waits for open transactions gets some messages in time. */
+    boolean areCommitted(Set<String> messages, Duration patience) {
+        Set<String> missing = new HashSet<>(messages);
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings("auto.offset.reset", "earliest",
+            "isolation.level", "read_committed"), new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(partitions());
+            Instant end = Instant.now().plus(patience);
+            while (!missing.isEmpty() && Instant.now().isBefore(end)) {
+                consumer.poll(Duration.ofMillis(200)).forEach(record -> missing.remove(record.value()));
+            }
+        }
+        return missing.isEmpty();
     }
 
     @Override

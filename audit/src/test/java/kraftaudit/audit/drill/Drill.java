@@ -12,8 +12,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import kraftaudit.audit.drill.Faults.Disaster;
 import kraftaudit.audit.drill.Machines.Layout;
+import kraftaudit.audit.drill.Scenario.Mishap;
 import org.apache.commons.csv.CSVFormat;
 
 /**
@@ -21,6 +21,8 @@ import org.apache.commons.csv.CSVFormat;
  * {@code samples/harness/crash-drill} runs it.
  */
 public final class Drill {
+
+    private static final Duration OPEN_TRANSACTIONS_END = Duration.ofSeconds(25);
 
     private final Machines machines;
     private final Clients clients;
@@ -47,14 +49,10 @@ public final class Drill {
         System.exit(passed ? 0 : 1);
     }
 
-    /** Any twelve seeds in a row have every disaster, with combined and with separate nodes. */
     private static boolean play(Installation kafka, Path work, int port, boolean follow, int seed) throws Exception {
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        Disaster disaster = Disaster.values()[seed / 2 % Disaster.values().length];
-        boolean dynamic = random.nextInt(3) > 0 && !kafka.isBefore39();
-        boolean unclean = random.nextInt(5) == 0;
-        Layout layout = seed % 2 == 0 ? new Layout(List.of(1, 2, 3), List.of(1, 2, 3), dynamic, unclean)
-            : new Layout(List.of(1), List.of(11, 12, 13), dynamic, unclean);
+        Scenario scenario = Scenario.of(seed);
+        Layout layout = scenario.layout(seed, kafka, random);
         Instant begun = Instant.now();
         List<String> wrong = new ArrayList<>();
         String told;
@@ -62,25 +60,31 @@ public final class Drill {
             Clients clients = new Clients(machines.bootstrap(), layout.brokers())) {
             Drill drill = new Drill(machines, clients, random);
             try {
-                wrong.addAll(drill.run(disaster, follow));
+                wrong.addAll(drill.run(scenario, follow));
             } catch (Exception | AssertionError failure) {
                 wrong.add(failure.toString());
             }
+            machines.kill(layout.nodes());
+            wrong.addAll(MetadataJudge.faults(machines.folder(1).getParent(), layout.nodes()));
             told = String.join(", ", drill.faults.story()) + "; " + String.join("; ", drill.report);
         }
         System.out.printf("%s %s seed %d, %s %s, %d s: %s%n", wrong.isEmpty() ? "passed" : "FAILED", kafka.version(), seed,
-            layout.isCombined() ? "combined" : "separate", (dynamic ? "dynamic" : "static") + (unclean ? " unclean" : ""),
+            "voters " + layout.controllers() + " brokers " + layout.brokers(), (layout.dynamic() ? "dynamic" : "static")
+                + (layout.unclean() ? " unclean" : "") + (layout.twoDisks() ? " two disks" : ""),
             Duration.between(begun, Instant.now()).toSeconds(), told);
         wrong.forEach(fault -> System.out.println("    " + fault + " (see " + work + ")"));
         return wrong.isEmpty();
     }
 
-    private List<String> run(Disaster disaster, boolean follow) throws Exception {
+    private List<String> run(Scenario scenario, boolean follow) throws Exception {
         begin();
-        faults.strike(disaster);
-        Operator operator = new Operator(machines, clients, random, machines.capture("before"));
+        faults.strike(scenario.disaster());
+        Operator operator = new Operator(machines, clients, random, machines.capture("before"), scenario.mishap());
         if (follow) {
             report.add("plan " + String.join(" ", operator.followPlan()));
+        }
+        if (follow && scenario.mishap() == Mishap.SECOND_CRASH) {
+            operator = crashAgain(operator);
         }
         Path before = operator.capture();
         operator.start(machines.layout().nodes());
@@ -95,6 +99,13 @@ public final class Drill {
         if (!judge.readable().containsAll(fresh)) {
             wrong.add("new messages were acknowledged and dropped");
         }
+        if (!clients.areCommitted(fresh, OPEN_TRANSACTIONS_END)) {
+            report.add("a transaction hangs");
+            operator.endHangingTransactions();
+            if (!clients.areCommitted(fresh, OPEN_TRANSACTIONS_END)) {
+                wrong.add("new messages do not reach a consumer with read_committed");
+            }
+        }
         clients.awaitInSync();
         machines.kill(machines.layout().nodes());
         Path after = machines.capture("after");
@@ -102,6 +113,22 @@ public final class Drill {
         wrong.addAll(judge.ofReplicas(after));
         wrong.addAll(processes(after));
         return wrong;
+    }
+
+    /** The followers lose what they have just fetched. The old plan has to refuse, and a new one to work. */
+    private Operator crashAgain(Operator first) throws Exception {
+        first.start(machines.layout().nodes());
+        clients.awaitInSync();
+        if (!clients.areCommitted(clients.writeAnew(), OPEN_TRANSACTIONS_END)) {
+            first.endHangingTransactions();
+        }
+        faults.powerLoss(machines.layout().nodes());
+        if (!first.refusesOldPlan()) {
+            throw new IllegalStateException("the old plan still runs after the second crash");
+        }
+        Operator second = new Operator(machines, clients, random, machines.capture("second"), Mishap.NONE);
+        report.add("second plan " + String.join(" ", second.followPlan()));
+        return second;
     }
 
     private void begin() throws Exception {

@@ -2,6 +2,7 @@ package kraftaudit.audit.drill;
 
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,19 +11,32 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** What the seed does to a cluster: some trouble that it lives through, and then one disaster. */
 final class Faults {
 
     /** The cluster goes on afterwards. */
-    enum Trouble { KILL, PAUSE, REASSIGNMENT, TOPIC_AGAIN, VOTER_CHANGE }
+    enum Trouble { KILL, PAUSE, REASSIGNMENT, TOPIC_AGAIN, TOPIC_AGAIN_WHILE_DOWN, VOTER_CHANGE, UNCLEAN_FOR_CONTROLLER }
 
     /** Afterwards somebody copies the nodes. */
-    enum Disaster { POWER_LOSS, RACK_LOSS, EMPTIED_DISK, RESTORED_DISK, LOST_METADATA, UNCLEAN_ELECTION }
+    enum Disaster {
+        POWER_LOSS, RACK_LOSS, EMPTIED_DISK, RESTORED_DISK, LOST_METADATA, UNCLEAN_ELECTION,
+        /** A power loss that only cuts the ends of logs, so that even a start without the plan leaves equal replicas. */
+        CUT_TAILS,
+        /** Before a power loss, the quorum's leader and a broker died with records that were never committed. */
+        DIVERGED_FIRST,
+        /** The controller outlives the brokers, and fences them all. */
+        FENCED_FIRST,
+        /** Two voters die four seconds before the others. */
+        VOTERS_FIRST
+    }
 
     private static final TopicPartition FIRST_ORDERS = new TopicPartition(Clients.ORDERS, 0);
 
@@ -76,6 +90,14 @@ final class Faults {
             case RESTORED_DISK -> replaceDisk(victim, "mv snapshot " + machines.data(victim));
             case LOST_METADATA -> loseMetadata(victim);
             case UNCLEAN_ELECTION -> electUncleanly();
+            case CUT_TAILS -> powerLoss(machines.layout().nodes(), LostWrites.Kind.CUT_TAILS);
+            case DIVERGED_FIRST -> diverge(victim);
+            case FENCED_FIRST -> fenceAll(victim);
+            case VOTERS_FIRST -> {
+                machines.kill(machines.layout().controllers().stream().filter(id -> id != victim).limit(2).toList());
+                Thread.sleep(4000);
+                powerLoss(machines.layout().nodes());
+            }
             default -> throw new IllegalArgumentException(disaster.name());
         }
     }
@@ -97,9 +119,55 @@ final class Faults {
                 machines.signal(broker, "CONT");
             }
             case REASSIGNMENT -> reassign(broker);
-            case TOPIC_AGAIN -> clients.createScratchAgain();
+            case TOPIC_AGAIN -> clients.createScratchAgain(() -> true);
+            case TOPIC_AGAIN_WHILE_DOWN -> {
+                machines.kill(List.of(broker));
+                awaitOutOfSync(broker, FIRST_ORDERS);
+                clients.createScratchAgain(() -> {
+                    machines.start(broker);
+                    return true;
+                });
+            }
             case VOTER_CHANGE -> removeAndAdd(broker);
+            case UNCLEAN_FOR_CONTROLLER -> allowUncleanElection();
             default -> throw new IllegalArgumentException(trouble.name());
+        }
+    }
+
+    /** A setting for the controller's own id overrides the cluster's default. Only a broker can be given one in this way. */
+    private void allowUncleanElection() throws Exception {
+        for (int node : machines.layout().controllers().stream().filter(brokers::contains).toList()) {
+            Clients.await("the setting is stored", () -> clients.admin().incrementalAlterConfigs(Map.of(
+                new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(node)), List.of(new AlterConfigOp(
+                    new ConfigEntry("unclean.leader.election.enable", "true"), AlterConfigOp.OpType.SET)))).all().get() == null);
+        }
+    }
+
+    /** The leader writes on without its followers, and the brokers fetch that. Only those that live on can truncate it. */
+    private void diverge(int victim) throws Exception {
+        List<Integer> found = new ArrayList<>();
+        Clients.await("the quorum has a leader",
+            () -> found.add(clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId()));
+        List<Integer> followers = machines.layout().controllers().stream().filter(id -> !found.contains(id)).toList();
+        machines.kill(followers);
+        Thread.sleep(3000);
+        machines.kill(List.of(found.get(0), victim));
+        for (int follower : followers) {
+            machines.start(follower);
+        }
+        awaitOutOfSync(victim, FIRST_ORDERS);
+        clients.awaitWrites(FIRST_ORDERS);
+        powerLoss(machines.layout().nodes(), LostWrites.Kind.CUT_TAILS, false);
+    }
+
+    /** Only one broker loses messages, so several are complete. */
+    private void fenceAll(int victim) throws Exception {
+        machines.kill(brokers);
+        clients.stopWriting();
+        Thread.sleep(10_000);
+        machines.kill(machines.layout().nodes());
+        for (Path disk : machines.disks(victim)) {
+            new LostWrites(disk, new Random(random.nextLong())).inPartitions(LostWrites.Kind.CUT_TAILS);
         }
     }
 
@@ -140,23 +208,31 @@ final class Faults {
     }
 
     /** The nodes die at once, and lose what they had not synced. */
-    private void powerLoss(List<Integer> nodes) throws Exception {
+    void powerLoss(List<Integer> nodes) throws Exception {
+        powerLoss(nodes, any(List.of(LostWrites.Kind.values())));
+    }
+
+    private void powerLoss(List<Integer> nodes, LostWrites.Kind kind) throws Exception {
+        powerLoss(nodes, kind, Collections.disjoint(brokers, machines.layout().controllers()) && random.nextBoolean());
+    }
+
+    private void powerLoss(List<Integer> nodes, LostWrites.Kind kind, boolean metadataToo) throws Exception {
         machines.kill(nodes);
         clients.stopWriting();
-        LostWrites.Kind kind = any(List.of(LostWrites.Kind.values()));
-        boolean metadataToo = !machines.layout().isCombined() && random.nextBoolean();
         int twiceHit = random.nextInt(4) == 0 ? any(nodes.stream().filter(brokers::contains).toList()) : -1;
         story.add(kind + (metadataToo ? " with METADATA_TAILS" : ""));
         // The files differ from run to run, and must not change what the seed chooses later.
         Random cuts = new Random(random.nextLong());
         for (int node : nodes.stream().filter(brokers::contains).toList()) {
-            LostWrites lost = new LostWrites(machines.data(node), cuts);
-            lost.inPartitions(kind);
             if (metadataToo) {
-                lost.inMetadataLog();
+                new LostWrites(machines.data(node), cuts).inMetadataLog();
             }
-            if (node == twiceHit) {
-                story.add(lost.secondDefect(Clients.ORDERS + "-1") + " " + node);
+            for (Path disk : machines.disks(node)) {
+                LostWrites lost = new LostWrites(disk, cuts);
+                lost.inPartitions(kind);
+                if (node == twiceHit && Files.exists(disk.resolve(Clients.ORDERS + "-1"))) {
+                    story.add(lost.secondDefect(Clients.ORDERS + "-1") + " " + node);
+                }
             }
         }
     }

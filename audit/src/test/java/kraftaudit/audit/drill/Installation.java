@@ -14,6 +14,7 @@ record Installation(String version, Path home) {
         "storage", List.of("kafka.tools.StorageTool"),
         "topics", List.of("org.apache.kafka.tools.TopicCommand", "kafka.admin.TopicCommand"),
         "configs", List.of("org.apache.kafka.tools.ConfigCommand", "kafka.admin.ConfigCommand"),
+        "transactions", List.of("org.apache.kafka.tools.TransactionsCommand"),
         "metadata-quorum", List.of("org.apache.kafka.tools.MetadataQuorumCommand"));
     private static final String JAVA = "java -Xmx400m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 

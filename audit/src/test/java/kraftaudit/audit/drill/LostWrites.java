@@ -25,7 +25,9 @@ final class LostWrites {
         /** The segment before the last also ends short, on the border of a batch. Sometimes both are empty. */
         SHORT_SEGMENTS,
         /** No log ends below its own high watermark, so nothing shows the crash. */
-        ABOVE_HIGH_WATERMARK
+        ABOVE_HIGH_WATERMARK,
+        /** The first segment is caught in the swap of a compaction, too. */
+        SWAP_FILES
     }
 
     LostWrites(Path directory, Random random) {
@@ -46,6 +48,9 @@ final class LostWrites {
             }
             if (kind == Kind.CUT_TAILS && random.nextInt(6) == 0) {
                 Segments.losePage(last, random.nextInt(3));
+            }
+            if (kind == Kind.SWAP_FILES && segments.size() > 1 && random.nextBoolean()) {
+                Files.move(segments.get(0), Path.of(segments.get(0) + ".swap"));
             }
             if (kind == Kind.SHORT_SEGMENTS && segments.size() > 1 && random.nextInt(3) == 0) {
                 boolean neverWritten = random.nextInt(3) == 0;
@@ -68,14 +73,19 @@ final class LostWrites {
 
     private long highWatermark(Path folder) throws IOException {
         String start = folder.getFileName().toString().replaceFirst("-([0-9]+)$", " $1 ");
-        return Files.readAllLines(directory.resolve("replication-offset-checkpoint")).stream()
+        Path file = directory.resolve("replication-offset-checkpoint");
+        return !Files.exists(file) ? 0 : Files.readAllLines(file).stream()
             .filter(line -> line.startsWith(start))
             .mapToLong(line -> Long.parseLong(line.substring(start.length()))).findFirst().orElse(0);
     }
 
     /** Only voters sync the metadata log. */
     void inMetadataLog() throws IOException {
-        Segments.cut(directory.resolve("__cluster_metadata-0/00000000000000000000.log"), random.nextInt(12), false);
+        Path last;
+        try (Stream<Path> files = Files.list(directory.resolve("__cluster_metadata-0"))) {
+            last = files.filter(file -> file.toString().endsWith(".log")).max(Comparator.naturalOrder()).orElseThrow();
+        }
+        Segments.cut(last, random.nextInt(12), false);
     }
 
     /** One partition has a second defect: its folder is gone, or its file of leader epochs is all zeros. */

@@ -33,8 +33,9 @@ final class Machines implements AutoCloseable {
     /**
      * @param dynamic whether the log holds the voters
      * @param unclean whether unclean leader election is on by default
+     * @param twoDisks whether each broker has a second log directory
      */
-    record Layout(List<Integer> controllers, List<Integer> brokers, boolean dynamic, boolean unclean) {
+    record Layout(List<Integer> controllers, List<Integer> brokers, boolean dynamic, boolean unclean, boolean twoDisks) {
 
         List<Integer> nodes() {
             return Stream.concat(controllers.stream(), brokers.stream()).distinct().toList();
@@ -56,6 +57,10 @@ final class Machines implements AutoCloseable {
         return layout;
     }
 
+    Installation kafka() {
+        return kafka;
+    }
+
     Path work() {
         return work;
     }
@@ -66,6 +71,12 @@ final class Machines implements AutoCloseable {
 
     Path data(int node) {
         return folder(node).resolve("data");
+    }
+
+    /** The first one has the metadata log. */
+    List<Path> disks(int node) {
+        boolean two = layout.twoDisks() && layout.brokers().contains(node);
+        return two ? List.of(data(node), folder(node).resolve("data2")) : List.of(data(node));
     }
 
     Path config(int node) {
@@ -90,12 +101,17 @@ final class Machines implements AutoCloseable {
         String voters = layout.controllers().stream().map(node -> node + "@" + controllerAddress(node) + ":" + directoryId(node))
             .collect(Collectors.joining(","));
         run(first, "$KAFKA/bin/kafka-storage.sh format --cluster-id " + CLUSTER_ID + " --config $CONFIG"
-            + (layout.dynamic() ? " --initial-controllers " + voters : ""));
+            + (layout.dynamic() ? " --initial-controllers " + voters : "")
+            + (kafka.version().startsWith("4.0") ? " --feature eligible.leader.replicas.version=1" : ""));
         for (int node : layout.nodes()) {
             if (node != first && layout.controllers().contains(node)) {
                 Samples.copy(data(first), data(node));
             }
             writeIdentity(node, directoryId(node));
+            for (Path second : disks(node).subList(1, disks(node).size())) {
+                Files.writeString(Files.createDirectories(second).resolve("meta.properties"),
+                    Files.readString(data(node).resolve("meta.properties")).replace("Directory", "OtherDisk"));
+            }
         }
     }
 
@@ -128,6 +144,7 @@ final class Machines implements AutoCloseable {
             replica.lag.time.max.ms=6000
             replica.high.watermark.checkpoint.interval.ms=2000
             initial.broker.registration.timeout.ms=600000
+            transaction.abort.timed.out.transaction.cleanup.interval.ms=2000
             auto.create.topics.enable=false
             transaction.state.log.num.partitions=1
             num.network.threads=1
@@ -135,7 +152,8 @@ final class Machines implements AutoCloseable {
             log.cleaner.dedupe.buffer.size=2000000
             log.index.size.max.bytes=65536
             """));
-        settings.putAll(Map.of("node.id", Integer.toString(node), "log.dirs", data(node).toString(), "process.roles",
+        settings.putAll(Map.of("node.id", Integer.toString(node), "log.dirs",
+            disks(node).stream().map(Path::toString).collect(Collectors.joining(",")), "process.roles",
             String.join(",", listeners.keySet()), "listeners", String.join(",", listeners.values())));
         settings.put(layout.dynamic() ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters", layout.controllers()
             .stream().map(id -> (layout.dynamic() ? "" : id + "@") + controllerAddress(id)).collect(Collectors.joining(",")));

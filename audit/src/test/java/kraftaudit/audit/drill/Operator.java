@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.audit.cli.Terminal;
+import kraftaudit.audit.drill.Scenario.Mishap;
 import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.recover.PrintedPlan;
 
@@ -36,18 +37,25 @@ final class Operator {
     private final Random random;
     /** Whether the product gets only the archives of {@code collect}, and not the directories. */
     private final boolean collects;
+    private final boolean withSettings;
     private final Pod pod;
+    private Mishap mishap;
+    /** The steps of the last plan that run its script on nodes. */
+    private final List<JsonNode> scripted = new ArrayList<>();
+    private boolean looksForHanging;
     private final List<String> done = new ArrayList<>();
     private Path capture;
     private List<String> options = List.of();
     private final List<JsonNode> diagnoses = new ArrayList<>();
 
-    Operator(Machines machines, Clients clients, Random random, Path capture) {
+    Operator(Machines machines, Clients clients, Random random, Path capture, Mishap mishap) {
         this.machines = machines;
         this.clients = clients;
         this.random = random;
         this.capture = capture;
+        this.mishap = mishap;
         collects = random.nextBoolean();
+        withSettings = !collects || random.nextInt(3) == 0;
         pod = new Pod(machines);
     }
 
@@ -80,12 +88,13 @@ final class Operator {
             if (plans == MOST_PLANS) {
                 throw new IllegalStateException("the plans do not end: " + done);
             }
-            if (Files.exists(machines.work().resolve("fix"))) {
-                Files.move(machines.work().resolve("fix"), machines.work().resolve("fix-" + plans));
+            // The folder of a plan that has changed a node stays, and the next plan has to find another name.
+            if (Files.exists(machines.work().resolve("fix")) && !done.contains("MISHAP")) {
+                Files.move(machines.work().resolve("fix"), machines.work().resolve("unused-" + plans));
             }
             done.add("|");
             diagnoses.clear();
-            capture = machines.capture("again-" + plans);
+            capture = machines.capture(capture.getFileName() + "-again");
         }
         return done;
     }
@@ -95,12 +104,14 @@ final class Operator {
     }
 
     private void collect() throws IOException {
-        done.add("COLLECT");
+        done.add(withSettings ? "COLLECT" : "COLLECT_WITHOUT_SETTINGS");
         for (int node : machines.layout().nodes()) {
             StringWriter err = new StringWriter();
             try (OutputStream out = Files.newOutputStream(Files.createDirectories(copies()).resolve("node" + node + ".tar"))) {
-                assertEquals(0, CommandLineTool.run(new String[] {"collect", machines.data(node).toString()}, out,
-                    new PrintWriter(err), Terminal.NONE), err::toString);
+                Stream<Path> files = Stream.concat(machines.disks(node).stream(),
+                    withSettings ? Stream.of(machines.config(node)) : Stream.empty());
+                String[] collect = Stream.concat(Stream.of("collect"), files.map(Path::toString)).toArray(String[]::new);
+                assertEquals(0, CommandLineTool.run(collect, out, new PrintWriter(err), Terminal.NONE), err::toString);
             }
         }
     }
@@ -114,6 +125,7 @@ final class Operator {
         JsonNode answer = ask(audit);
         answer.get("diagnoses").forEach(diagnoses::add);
         Files.writeString(Path.of(capture + ".txt"), product(Stream.of(audit)));
+        notePlan(answer);
         List<String> actions = answer.get("plan").findValuesAsText("action");
         if (actions.contains("RECOVER_QUORUM")) {
             done.add("RECOVER_QUORUM");
@@ -139,10 +151,76 @@ final class Operator {
         return true;
     }
 
+    private void notePlan(JsonNode answer) {
+        looksForHanging = answer.get("plan").toString().contains("find-hanging");
+        scripted.clear();
+        answer.get("plan").forEach(step -> {
+            if (!step.get("nodes").isEmpty() && step.get("commands").path(0).asText().contains("fix.sh")) {
+                scripted.add(step);
+            }
+        });
+    }
+
+    /** Whether the steps of the last plan refuse on every controller that they name. */
+    boolean refusesOldPlan() throws Exception {
+        for (JsonNode step : scripted) {
+            for (JsonNode node : step.get("nodes")) {
+                if (machines.layout().controllers().contains(node.asInt()) && !step.get("action").asText().equals("SAVE")) {
+                    String command = filled(step.get("commands").get(0).asText());
+                    if (!machines.run(node.asInt(), command + " || :").contains("STOPPED")) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return true;
+    }
+
+    /** If the plan says so. The drill does not wait the 15 minutes after which the tool lists a transaction by default. */
+    void endHangingTransactions() throws Exception {
+        String tool = "$KAFKA/bin/kafka-transactions.sh --bootstrap-server $BROKER ";
+        for (int broker : looksForHanging ? machines.layout().brokers() : List.<Integer>of()) {
+            String table = machines.run(broker, tool + "find-hanging --max-transaction-timeout 0 --broker-id " + broker);
+            for (String[] row : table.lines().map(line -> line.split("\\s+")).filter(cells -> cells.length > 5
+                && cells[1].matches("[0-9]+")).toList()) {
+                machines.run(broker, tool + "abort --topic " + row[0] + " --partition " + row[1] + " --start-offset " + row[5]);
+            }
+        }
+    }
+
+    /** Repairs only some of the nodes, and then asks for a new plan. */
+    private void suffer(List<Integer> nodes, String command) throws Exception {
+        done.add("MISHAP");
+        List<Integer> controllers = nodes.stream().filter(machines.layout().controllers()::contains).toList();
+        for (int node : controllers.subList(0, mishap == Mishap.PLAN_LOST ? 2 : 1)) {
+            // Without the other nodes' folders in sight, as on a machine of its own.
+            machines.run(node, pod.around(node, filled(command)));
+        }
+        if (mishap == Mishap.OTHERS_START) {
+            if (random.nextBoolean()) {
+                done.add("UNBLOCKED_BY_HAND");
+                Files.delete(machines.data(controllers.get(0)).resolve("__cluster_metadata-0").resolve(MetadataRepair.BLOCK));
+            }
+            start(machines.layout().nodes().stream().filter(node -> !node.equals(controllers.get(0))).toList());
+            Clients.await("the others run", () -> clients.admin().describeCluster().nodes().get().size() >= 2);
+            Thread.sleep(20_000);
+        }
+        mishap = Mishap.NONE;
+    }
+
+    private String filled(String command) {
+        return command.replace("/path/outside/log-dirs", machines.old().toString());
+    }
+
     /** False if the step asks for a new plan. */
     private boolean follow(JsonNode step) throws Exception {
         List<Integer> nodes = new ArrayList<>();
         step.get("nodes").forEach(node -> nodes.add(node.asInt()));
+        if (step.get("action").asText().equals("REPAIR_METADATA")
+            && (mishap == Mishap.OTHERS_START || mishap == Mishap.PLAN_LOST)) {
+            suffer(nodes, step.get("commands").get(0).asText());
+            return false;
+        }
         switch (step.get("action").asText()) {
             case "STOP", "KEEP_DOWN" -> {
                 for (int node : nodes) {
@@ -150,6 +228,7 @@ final class Operator {
                 }
             }
             case "START", "START_LAST" -> start(nodes);
+            case "REPAIR_IN_TURN" -> throw new IllegalStateException("the repair has damaged controllers: " + step);
             case "WAIT" -> Clients.await("the quorum has a leader",
                 () -> clients.admin().describeMetadataQuorum().quorumInfo().get().leaderId() >= 0);
             case "VERIFY" -> verify(nodes, step.get("commands"), this::repair);
@@ -174,25 +253,24 @@ final class Operator {
     }
 
     private void verify(List<Integer> nodes, JsonNode commands, Shell shell) throws Exception {
-        String verdict = commands.get(1).asText();
-        assertTrue(machines.run(nodes.get(0), "touch verified.txt; " + verdict + " || :").contains("do not start yet"));
+        String verdict = commands.get(commands.size() - 1).asText();
+        int any = machines.layout().nodes().get(0);
+        assertTrue(machines.run(any, verdict.replace("verified.txt", "/dev/null") + " || :").contains("do not start yet"));
         for (int node : nodes) {
             shell.run(node, commands.get(0).asText());
         }
-        assertTrue(machines.run(nodes.get(0), verdict + " && rm verified.txt").contains("The repair is complete"));
+        assertTrue(machines.run(any, verdict).contains("The repair is complete"));
     }
 
     /** Runs a command of the plan. An operator who has only the archives runs it in a container. */
     private void repair(int node, String command) throws Exception {
-        String filled = command.replace("/path/outside/log-dirs", machines.old().toString());
-        machines.run(node, collects ? pod.around(node, filled) : filled);
+        machines.run(node, collects ? pod.around(node, filled(command)) : filled(command));
     }
 
     /** Kills the repair program in the middle of a step. */
     private void interrupt(int node, String command) throws Exception {
         done.add("KILLED");
-        String filled = command.replace("/path/outside/log-dirs", machines.old().toString());
-        machines.run(node, pod.killedAtFirstWrite(node, filled));
+        machines.run(node, pod.killedAtFirstWrite(node, filled(command)));
     }
 
     /** The operator can see which nodes are down. */
@@ -221,23 +299,25 @@ final class Operator {
     private void run(String action, List<Integer> nodes, String command) throws Exception {
         Matcher product = PRODUCT.matcher(command);
         if (product.matches()) {
-            product(arguments(product, product.group(2).replace("--output fix", "--output " + machines.work().resolve("fix"))));
+            product(arguments(product, product.group(2).replace("--output ", "--output " + machines.work() + "/")));
         } else if (command.contains("fix.sh")) {
             if (action.equals("FOLLOW_UP")) {
                 start(machines.layout().nodes());
                 clients.awaitInSync();
             }
-            if (action.equals("REPAIR_METADATA") && random.nextInt(3) == 0) {
+            if (action.equals("RELEASE_CONTROLLERS") && random.nextInt(3) == 0) {
                 done.add("INTERRUPTED");
                 machines.startInVain(nodes.get(0), MetadataRepair.BLOCK.replace(".log", ""));
             }
             if (action.equals("REPAIR_METADATA") && collects && random.nextBoolean()) {
-                interrupt(nodes.get(nodes.size() - 1), command);
+                interrupt(nodes.get(0), command);
             }
             if (nodes.isEmpty()) {
                 machines.run(machines.layout().nodes().get(0), command);
             }
-            for (int node : nodes) {
+            List<Integer> order = new ArrayList<>(nodes);
+            Collections.shuffle(order, random);
+            for (int node : order) {
                 repair(node, command);
             }
         }
@@ -255,6 +335,7 @@ final class Operator {
         JsonNode answer = ask(arguments(product, product.group(2).replace("--plan", "--accept-loss --output " + output))
             .toArray(String[]::new));
         answer.get("diagnoses").forEach(diagnoses::add);
+        notePlan(answer);
         for (PrintedPlan.Step printed : PrintedPlan.read(output.resolve("PLAN.md")).steps()) {
             if (!printed.settings().isEmpty() && !printed.command().isEmpty()) {
                 // The last restart only tells the nodes of each other, and no message depends on it.

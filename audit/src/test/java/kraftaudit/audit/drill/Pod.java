@@ -23,7 +23,7 @@ record Pod(Machines machines) {
     /** The pod is killed as soon as a file appears in the metadata log folder, or goes from it. */
     String killedAtFirstWrite(int node, String command) throws IOException {
         String log = Quote.shell(machines.data(node).resolve("__cluster_metadata-0").toString());
-        return prepare(node) + "before=$(echo " + log + "/*); " + enter(node, command) + " & pod=$!; "
+        return prepare(node) + "before=$(echo " + log + "/*); " + enter(node, command.split(" >>")[0]) + " & pod=$!; "
             + "while kill -0 $pod 2>/dev/null; do set -- " + log + "/*; [ \"$*\" = \"$before\" ] || kill -9 $pod; done & "
             + "wait $pod; wait";
     }
@@ -31,7 +31,8 @@ record Pod(Machines machines) {
     /** Only root can hand the volumes to another user. Anybody else is an ordinary user already. */
     private String prepare(int node) throws IOException {
         Files.createDirectories(machines.old());
-        return !isRoot() ? "" : "chmod a+x .; chown -R " + USER + " fix " + machines.old() + " " + machines.data(node) + "; ";
+        return !isRoot() ? "" : "chmod a+x .; chown -R " + USER + " fix* "
+            + machines.old() + " " + machines.folder(node) + "/data*; ";
     }
 
     private static boolean isRoot() {
@@ -43,7 +44,8 @@ record Pod(Machines machines) {
         List<String> inside = new ArrayList<>(List.of("set -e"));
         machines.layout().nodes().stream().filter(other -> other != node)
             .forEach(other -> inside.add("mount -t tmpfs -o ro none " + machines.folder(other)));
-        Stream.of(machines.data(node), machines.old()).forEach(volume -> inside.add("mount --bind " + volume + " " + volume));
+        Stream.concat(machines.disks(node).stream(), Stream.of(machines.old()))
+            .forEach(volume -> inside.add("mount --bind " + volume + " " + volume));
         inside.addAll(List.of("mount -o remount,bind,ro /", "test ! -w .", "exec " + user + "sh -c " + Quote.shell(command)));
         return "unshare " + (isRoot() ? "" : "--map-root-user ") + "--pid --mount --mount-proc --fork --kill-child sh -c "
             + Quote.shell(String.join("; ", inside));

@@ -31,13 +31,13 @@ final class Segments {
             return List.of();
         }
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("\\d{20}\\.log"))
+            return files.filter(file -> file.getFileName().toString().matches("\\d{20}\\.log(\\.swap)?"))
                 .filter(file -> !file.getParent().getFileName().toString().startsWith("__cluster_metadata")).sorted().toList();
         }
     }
 
     /** The sound batches, also those behind a hole. */
-    private static List<MutableRecordBatch> batches(Path segment) throws IOException {
+    static List<MutableRecordBatch> batches(Path segment) throws IOException {
         List<MutableRecordBatch> batches = new ArrayList<>();
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
         int at = 0;

@@ -58,9 +58,8 @@ final class Testbed implements AutoCloseable {
         boolean separate = random.nextInt(4) == 0 || needs.contains(Need.SEPARATE);
         boolean dynamic = random.nextBoolean() && !needs.contains(Need.STATIC_QUORUM);
         List<Integer> controllers = separate && !needs.contains(Need.THREE_VOTERS) ? List.of(1) : List.of(1, 2, 3);
-        machines = new Machines(kafka, new Layout(controllers, separate ? List.of(11, 12, 13) : controllers, dynamic, false),
-            work,
-            basePort);
+        machines = new Machines(kafka, new Layout(controllers, separate ? List.of(11, 12, 13) : controllers, dynamic, false,
+            false), work, basePort);
         clients = new Clients(machines.bootstrap(), brokers());
     }
 

@@ -65,7 +65,9 @@ class InterruptedChangeTest {
     /** Returns the exit code that the program would have. */
     private int run(String mode, Path data, Path old, String edits, Writes.Hook hook) {
         try {
-            Change change = new Change(data, old, List.of(edits.replace("NEW", folder.resolve("new").toString()).split(" ", -1)));
+            // These edits do not say what the folders hold.
+            String words = edits.replaceAll("(aside|copy|rename \\S+) \\S+", "$0 ");
+            Change change = new Change(data, old, List.of(words.replace("NEW", folder.resolve("new").toString()).split(" ", -1)));
             if (!change.isDone() && !mode.equals("verify")) {
                 change.carryOut(new Writes(hook), mode.equals("dry"));
                 return 0;

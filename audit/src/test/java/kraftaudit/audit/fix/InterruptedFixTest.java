@@ -36,8 +36,7 @@ class InterruptedFixTest {
     private int runs;
 
     /** The arguments of each call of the program for one node, in the order of the plan. */
-    private List<List<String>> calls(String node) throws IOException {
-        Path script = folder.resolve("fix/fix.sh");
+    static List<List<String>> calls(Path script, String node) throws IOException {
         return Files.readString(script).replace("\\\n", "").replace("\"$FIX\"", script.getParent().toString()).lines()
             .map(String::strip).filter(line -> line.startsWith("program " + node + "-"))
             .map(line -> Stream.of(line.split(" +")).skip(1).map(word -> word.equals("''") ? "" : word).toList())
@@ -45,14 +44,18 @@ class InterruptedFixTest {
     }
 
     private static int run(Path machine, List<String> call, Writes.Hook hook) {
+        return run("real", machine, call, hook);
+    }
+
+    static int run(String mode, Path machine, List<String> call, Writes.Hook hook) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        List<String> arguments = Stream.concat(Stream.of("real", machine.resolve("data").toString(),
+        List<String> arguments = Stream.concat(Stream.of(mode, machine.resolve("data").toString(),
             machine.resolve("old").toString()), call.stream()).toList();
         return Fix.run(arguments, new Writes(hook), nowhere, nowhere);
     }
 
     /** The content of each file by its name. A file that is not finished has a name that Kafka ignores. */
-    private static Map<String, ByteBuffer> files(Path machine) throws IOException {
+    static Map<String, ByteBuffer> files(Path machine) throws IOException {
         Map<String, ByteBuffer> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(machine)) {
             for (Path file : files.filter(Files::isRegularFile).filter(path -> !path.toString().endsWith(".unfinished"))
@@ -84,12 +87,12 @@ class InterruptedFixTest {
         Files.write(machine.resolve("data/" + LOG + "00000000000000000000.log"), new byte[30], StandardOpenOption.APPEND);
         PrintWriter nowhere = new PrintWriter(new StringWriter());
         CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", folder + "/nodes"}, nowhere, nowhere);
-        List<List<String>> calls = calls("node2");
-        assertEquals(List.of("block", "rescue", "install", "holds"), calls.stream().map(call -> call.get(4)).toList());
+        List<List<String>> calls = calls(folder.resolve("fix/fix.sh"), "node2");
+        assertEquals(List.of("install", "rescue", "holds", "release"), calls.stream().map(call -> call.get(4)).toList());
         assertTrue(calls.get(1).contains(rescue), calls::toString);
         keepOnly(machine, calls.get(1));
         Map<String, ByteBuffer> untouched = metadataLog(files(machine));
-        for (List<String> call : calls.subList(0, 3)) {
+        for (List<String> call : calls.subList(0, 2)) {
             Path whole = clone(machine);
             AtomicInteger writes = new AtomicInteger();
             assertEquals(0, run(whole, call, writes::incrementAndGet));

@@ -1,19 +1,29 @@
 package kraftaudit.audit.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real clusters on which the repair of an earlier release went wrong. */
 class EarlierRepairTest {
@@ -49,5 +59,62 @@ class EarlierRepairTest {
             .stream().skip(2).limit(7).collect(Collectors.joining("' '"))));
         Files.copy(after.resolve("node1/" + epochs), after.resolve("node8/" + epochs), StandardCopyOption.REPLACE_EXISTING);
         assertEquals(List.of(new Step.RestoreEpochs(9)), Planned.of(after).effects(Step.RestoreEpochs.class));
+    }
+
+    /** These six partitions had no leader, no ISR, no ELR, and -1 as their last known leader. */
+    @Test
+    void partitionsThatNoBrokerMayLeadGetTheRepairOnceTheControllerIsStopped() throws Exception {
+        Path after = Planned.unpack("offline-after-repair-4.1.0", folder).resolve("after");
+        Planned running = Planned.of(after);
+        assertEquals(6, running.first().partitions().size());
+        assertEquals(List.of(7), running.nodes(Type.STOP));
+        assertTrue(Planned.stopped(after).batch().elections().keySet().containsAll(running.first().partitions()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"steps-node-by-node,1", "block-never-lifted,1", "repair-overtaken,7"})
+    void whatTheQuorumWentOnWithoutIsTakenOutBeforeTheStart(String capture, int node) throws Exception {
+        Planned planned = Planned.of(Planned.unpack(capture, folder).resolve("second"));
+        assertEquals(List.of(new Step.Block(node), new Step.TakeOut(node), new Step.Release(node), new Step.Start(node)),
+            planned.effects(Step.class).stream().filter(step -> step.node() == node && !(step instanceof Step.Save)).toList());
+        assertTrue(planned.triage().diagnoses().stream().flatMap(diagnosis -> diagnosis.findings().stream())
+            .noneMatch(finding -> finding.ruleId().equals("R06")), "no committed metadata was lost");
+    }
+
+    /** The quorum committed other records from offset 107 on. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void takingTheRepairOutLeavesTheLogThatTheQuorumContinued() throws Exception {
+        Path copies = Planned.unpack("repair-overtaken", folder).resolve("second");
+        assertFalse(follow(copies, copies, List.of(7)).contains("STOPPED"));
+        Path log = Path.of("data/__cluster_metadata-0/00000000000000000000.log");
+        Path own = copies.resolve("node7").resolve(log);
+        assertEquals(Files.size(own), Files.mismatch(own, copies.resolve("node9").resolve(log)));
+        assertEquals(List.of(), Planned.of(copies).effects(Step.Block.class));
+    }
+
+    /** Started after the first plan's all-clear, this cluster lost 298 acknowledged messages. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aPlanIsSpentOnceKafkaHasRunOnIt() throws Exception {
+        Planned.unpack("old-plan-says-complete", folder);
+        String said = follow(folder.resolve("crash"), folder.resolve("crash-2"), List.of(1, 2, 3));
+        assertTrue(said.contains("the plan is spent") && !said.contains("The repair is complete"), said);
+    }
+
+    /** Runs the script of the plan for some copies on nodes, and returns what it prints. */
+    private String follow(Path copies, Path machines, List<Integer> nodes) throws Exception {
+        PrintWriter nowhere = new PrintWriter(new StringWriter());
+        CommandLineTool.run(new String[] {"plan", "-o", folder + "/fix", copies.toString()}, nowhere, nowhere);
+        StringBuilder shell = new StringBuilder();
+        for (PlanStep step : Planned.of(copies).triage().plan()) {
+            for (String command : step.commands().stream().filter(line -> line.contains("verified.txt")).toList()) {
+                nodes.forEach(node -> shell.append("DATA=" + machines + "/node" + node + "/data "
+                    + command.replace("/path/outside/log-dirs", folder + "/old").replaceFirst("fix-\\w+/", "fix/") + "\n"));
+            }
+        }
+        Process process = new ProcessBuilder("sh", "-c", shell.toString()).directory(folder.toFile()).redirectErrorStream(true)
+            .start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

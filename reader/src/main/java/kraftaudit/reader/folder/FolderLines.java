@@ -76,7 +76,7 @@ public final class FolderLines {
         }
         boolean isFile = found.get("isRegularFile").equals(true);
         boolean isFolder = name.equals(".") && found.containsKey("mode");
-        boolean isSegment = is(name, ".log") && PLAIN.matcher(name).matches();
+        boolean isSegment = (is(name, ".log") || is(name, SegmentHeaders.SWAP)) && PLAIN.matcher(name).matches();
         if (isFile) {
             files.add(new ListedFolder.File(name, (long) found.get("size")));
         }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import kraftaudit.reader.folder.RecoveredLog.Run;
 import kraftaudit.reader.folder.SoundBatches.Batch;
 
@@ -15,7 +16,7 @@ import kraftaudit.reader.folder.SoundBatches.Batch;
  * the log at the first batch that is not sound. Pages reach the disk in any order, so sound batches can follow.
  */
 public final class LogRecovery {
-    private final Path folder;
+    private final LongFunction<Path> folderOf;
     private final List<Run> kept = new ArrayList<>();
     private final List<Run> behindHole = new ArrayList<>();
     private final List<Run> gaps = new ArrayList<>();
@@ -24,14 +25,21 @@ public final class LogRecovery {
     private final Map<Long, Long> open = new HashMap<>();
     private Optional<RecoveredLog.Hole> cut = Optional.empty();
     private long end;
+    /** Kafka deletes the segments below this offset, which a swap file replaces. */
+    private long swappedUpTo;
 
-    private LogRecovery(Path folder) {
-        this.folder = folder;
+    private LogRecovery(LongFunction<Path> folderOf) {
+        this.folderOf = folderOf;
     }
 
     /** @param segments their base offsets, ascending; at least one */
     public static RecoveredLog of(Path folder, List<Long> segments, long recoveryPoint) throws IOException {
-        LogRecovery recovery = new LogRecovery(folder);
+        return of(any -> folder, segments, recoveryPoint);
+    }
+
+    /** @param folderOf where the segment with a base offset lies */
+    public static RecoveredLog of(LongFunction<Path> folderOf, List<Long> segments, long recoveryPoint) throws IOException {
+        LogRecovery recovery = new LogRecovery(folderOf);
         int first = 0;
         while (first + 1 < segments.size() && segments.get(first + 1) <= recoveryPoint) {
             recovery.join(segments.get(first), segments.get(first + 1));
@@ -49,7 +57,7 @@ public final class LogRecovery {
 
     /** Kafka does not look at a segment below the recovery point, but it can be short or torn. */
     private void join(long base, long next) throws IOException {
-        try (SegmentHeaders headers = new SegmentHeaders(folder, base)) {
+        try (SegmentHeaders headers = new SegmentHeaders(folderOf.apply(base), base)) {
             headers.skipTowards(Long.MAX_VALUE);
             long reached = base;
             for (Optional<SegmentHeaders.Header> header = headers.next(); header.isPresent(); header = headers.next()) {
@@ -66,11 +74,14 @@ public final class LogRecovery {
     }
 
     private void verify(long base) throws IOException {
-        if (cut.isEmpty() && base > end) {
+        if (base < swappedUpTo) {
+            return;
+        } else if (cut.isEmpty() && base > end) {
             gaps.add(new Run(-1, end, base));
             end = base;
         }
-        try (SoundBatches batches = new SoundBatches(folder.resolve(SegmentHeaders.name(base, ".log")), base)) {
+        Path segment = SegmentHeaders.file(folderOf.apply(base), base);
+        try (SoundBatches batches = new SoundBatches(segment, base)) {
             long position = 0;
             for (Optional<Batch> next = batches.next(); next.isPresent(); next = batches.next()) {
                 if (next.get().position() > position && cut.isEmpty()) {
@@ -82,6 +93,9 @@ public final class LogRecovery {
             if (position < batches.length() && cut.isEmpty()) {
                 cut = Optional.of(new RecoveredLog.Hole(base, position));
             }
+        }
+        if (segment.toString().endsWith(SegmentHeaders.SWAP)) {
+            swappedUpTo = end;
         }
     }
 

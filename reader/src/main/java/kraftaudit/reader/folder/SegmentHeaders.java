@@ -2,6 +2,9 @@ package kraftaudit.reader.folder;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -9,6 +12,7 @@ import kraftaudit.reader.batch.BatchHeader;
 
 /** Moves over the batch headers of one segment of a topic. It parses none of the records between them. */
 public final class SegmentHeaders implements AutoCloseable {
+    static final String SWAP = ".log.swap";
     private static final int MAGIC_AT = 16;
     private static final int MAX_TIMESTAMP_AT = 35;
     private static final int PRODUCER_AT = 43;
@@ -38,8 +42,28 @@ public final class SegmentHeaders implements AutoCloseable {
         this.folder = folder;
         this.base = base;
         offset = base;
-        file = new OpenFile(folder.resolve(name(base, ".log")));
+        file = open(folder, base);
         length = file.length();
+    }
+
+    private static OpenFile open(Path folder, long base) throws IOException {
+        try {
+            return new OpenFile(folder.resolve(name(base, ".log")));
+        } catch (NoSuchFileException perhapsSwapped) {
+            return new OpenFile(file(folder, base));
+        }
+    }
+
+    /** The file of a segment. If compaction has already removed the one that it replaces, Kafka completes the swap. */
+    public static Path file(Path folder, long base) {
+        Path log = folder.resolve(name(base, ".log"));
+        Path swap = folder.resolve(name(base, SWAP));
+        return Files.notExists(log, LinkOption.NOFOLLOW_LINKS) && Files.exists(swap) ? swap : log;
+    }
+
+    /** The base offset in the name of a segment, also of one that is being swapped in. */
+    public static OptionalLong segment(String name) {
+        return base(name, name.endsWith(SWAP) ? SWAP : ".log");
     }
 
     public static String name(long base, String ending) {

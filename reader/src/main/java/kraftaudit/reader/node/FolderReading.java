@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -75,9 +77,10 @@ final class FolderReading {
             if (own.equals(TOPIC_ID) || own.equals(EPOCHS)) {
                 readSmall(own);
             }
-            SegmentHeaders.base(own, ".log").ifPresent(segments::add);
         }
-        Collections.sort(segments);
+        SortedSet<Long> bases = new TreeSet<>();
+        names.forEach(own -> SegmentHeaders.segment(own).ifPresent(bases::add));
+        segments.addAll(bases);
         exact = !segments.isEmpty();
         int last = segments.size() - 1;
         while (last >= 0 && !readTail(segments.get(last), clean)) {
@@ -140,7 +143,10 @@ final class FolderReading {
         listed.unread().forEach(this::unread);
         listed.smallFiles().forEach(this::small);
         for (ListedFolder.File own : listed.files()) {
-            SegmentHeaders.base(own.name(), ".log").ifPresent(base -> {
+            SegmentHeaders.segment(own.name()).ifPresent(base -> {
+                if (!segments.isEmpty() && segments.get(segments.size() - 1) == base) {
+                    return;
+                }
                 exact = segments.isEmpty() && own.length() == 0;
                 segments.add(base);
                 end = Math.max(end, base + Long.signum(own.length()));

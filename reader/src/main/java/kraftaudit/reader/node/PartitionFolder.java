@@ -47,7 +47,7 @@ public record PartitionFolder(CapturedFile file, FolderName name, Optional<Direc
             return segments.size() > 1 ? OptionalLong.empty() : OptionalLong.of(tail.map(Tail::length).orElse(0L));
         }
         return OptionalLong.of(segments.stream()
-            .mapToLong(base -> file.path().resolve(SegmentHeaders.name(base, ".log")).toFile().length()).sum());
+            .mapToLong(base -> SegmentHeaders.file(file.path(), base).toFile().length()).sum());
     }
 
     /**

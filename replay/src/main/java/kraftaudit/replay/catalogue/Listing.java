@@ -2,6 +2,7 @@ package kraftaudit.replay.catalogue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,19 +18,35 @@ import kraftaudit.replay.cluster.Role;
  * @param hints  further text that people paste, such as a client's error; only {@code explain} uses it
  * @param unless ids of the entries that replace this one if a pasted text has them too
  * @param aboutRequest whether its exception is about what somebody asked for, and says nothing about the node
+ * @param fix    the advice without the restart
  */
 public record Listing(KnownMessage known, List<Template> logged, List<Template> thrown, List<String> types, List<String> hints,
-    List<String> unless, boolean aboutRequest) {
+    List<String> unless, boolean aboutRequest, String fix, Restart restart) {
     private static final Pattern RELEASES = Pattern.compile("(.*\\S) +@(other|[0-9.]*-[0-9.]*)");
+
+    /** Which nodes have to restart after the fix. */
+    public enum Restart {
+        NONE(""), NODE(" Then restart the node."), ALL(" Then restart them.");
+
+        private final String words;
+
+        Restart(String words) {
+            this.words = words;
+        }
+    }
 
     static Listing parse(String paragraph) {
         List<String> lines = paragraph.replaceAll("\\R {4,}", " ").lines().map(String::strip).toList();
         String[] head = lines.get(0).split(" +");
         Optional<String[]> check = values(lines, "check").stream().findFirst().map(value -> value.split(" ", 2));
+        Restart restart = values(lines, "restart").stream().map(which -> Restart.valueOf(which.toUpperCase(Locale.ROOT)))
+            .findFirst().orElse(Restart.NONE);
         KnownMessage known = new KnownMessage(head[0], Role.valueOf(head[1]), text(lines, "says"), text(lines, "means"),
-            text(lines, "do"), check.map(words -> words[0]), check.map(words -> words[1]), parts(lines, "after", " +"));
+            text(lines, "do") + restart.words, check.map(words -> words[0]), check.map(words -> words[1]),
+            parts(lines, "after", " +"));
         return new Listing(known, templates(lines, "log"), templates(lines, "thrown"), parts(lines, "type", " +"),
-            parts(lines, "also", " \\| "), parts(lines, "unless", " +"), text(lines, "about").equals("request"));
+            parts(lines, "also", " \\| "), parts(lines, "unless", " +"), text(lines, "about").equals("request"),
+            text(lines, "do"), restart);
     }
 
     private static List<String> values(List<String> lines, String key) {

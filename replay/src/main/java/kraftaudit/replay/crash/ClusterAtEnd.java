@@ -6,26 +6,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Everything that decides what a restart does to the messages of a cluster.
  *
  * @param nodes  by id: the voters, and every broker that has a replica
  * @param voters empty if they are unknown
+ * @param saved  what a repair that no quorum has started from yet is known to have saved
  */
-public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions) {
+public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions,
+    List<Step.Save> saved) {
     public static final ClusterAtEnd UNKNOWN = new ClusterAtEnd(new TreeMap<>(), List.of(), List.of());
 
     public ClusterAtEnd {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         voters = List.copyOf(voters);
         partitions = List.copyOf(partitions);
+        saved = List.copyOf(saved);
+    }
+
+    public ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions) {
+        this(nodes, voters, partitions, List.of());
     }
 
     /** What became of a node's process. */
     public enum Process {
         RUNNING,
         STOPPED_CLEANLY,
+        /** It began a controlled shutdown and was not copied, so its disks and its clean-shutdown files can be in any state. */
+        STOPPED_UNSEEN,
         CRASHED,
         /** It runs without a quorum, and may have crashed before. If it has not, its logs can still be growing. */
         WAITING;
@@ -46,14 +56,28 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
         LACKS_DECISIONS,
         /** A recovery stops the node and gives it a new log. */
         REPLACED,
-        /** It was not copied, or is damaged, new or from an older disk. */
+        /** The best log can continue it, but it may be from an older disk, and so lack what the node acknowledged. */
+        OLDER,
+        /** It was not copied, or is damaged or new. */
         UNFIT,
         /** It knows committed records that the best log lacks. */
         AHEAD
     }
 
+    /** What an earlier repair has left on a node, and a plan has to clear before the node starts. */
+    public enum Trace {
+        NONE,
+        BLOCKED,
+        /** It has a repair that the quorum went on without. If it starts, it wins the election, and every other node halts. */
+        OVERTAKEN
+    }
+
     /** @param unfenced whether the metadata shows the broker as running */
-    public record Node(int id, Process process, boolean unfenced, MetadataLog metadataLog) {
+    public record Node(int id, Process process, boolean unfenced, MetadataLog metadataLog, Trace trace) {
+        public Node(int id, Process process, boolean unfenced, MetadataLog metadataLog) {
+            this(id, process, unfenced, metadataLog, Trace.NONE);
+        }
+
         public boolean isRunning() {
             return process == Process.RUNNING;
         }
@@ -116,7 +140,15 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
      * best log before anything can be said about a start.
      */
     public boolean isUnsettled() {
-        return !stoppedWith(MetadataLog.LACKS_DECISIONS).isEmpty() || hasUnfitMajority();
+        boolean forgetfulMajority = !voters.isEmpty() && !partitions.isEmpty()
+            && isMajority(Stream.concat(stoppedWith(MetadataLog.UNFIT).stream(), stoppedWith(MetadataLog.OLDER).stream())
+                .toList());
+        return !stoppedWith(MetadataLog.LACKS_DECISIONS).isEmpty() || forgetfulMajority;
+    }
+
+    /** The nodes on which an earlier repair has left something. */
+    public List<Integer> withTraces() {
+        return nodes.values().stream().filter(node -> node.trace() != Trace.NONE).map(Node::id).toList();
     }
 
     /** Whether the partitions depend on a quorum that stopped voters with unfit logs can form among themselves. */

@@ -1,5 +1,6 @@
 package kraftaudit.replay.crash;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftaudit.replay.crash.ClusterAtEnd.Node;
 
 /** Which brokers can become the first leader of a partition. Partitions that differ only in their broker ids share the work. */
@@ -24,7 +26,21 @@ public final class Forecast {
     private final IntFunction<Node> nodes;
 
     /** Each broker is named by its place in the list of replicas. */
-    private record Question(Restart restart, Set<Integer> absent) {
+    private record Question(Restart restart, Set<Integer> absent, Set<Integer> perhapsClean) {
+        /** What is not known counts with each of its values. Kafka 4.0.0 can also skip an unclean election that is allowed. */
+        SortedSet<Integer> answer() {
+            Set<Leadership> settings = new HashSet<>(List.of(restart.partition(), restart.partition().withoutUncleanElection()));
+            List<Set<Integer>> markers = new ArrayList<>(List.of(restart.clean()));
+            for (int broker : restart.partition().rules().elr() ? perhapsClean : Set.<Integer>of()) {
+                markers.addAll(markers.stream()
+                    .map(clean -> Stream.concat(clean.stream(), Stream.of(broker)).collect(Collectors.toSet())).toList());
+            }
+            SortedSet<Integer> leaders = new TreeSet<>();
+            for (Leadership partition : settings) {
+                markers.forEach(clean -> leaders.addAll(new Restart(partition, restart.stages(), clean).possibleLeaders(absent)));
+            }
+            return leaders;
+        }
     }
 
     public Forecast(IntFunction<Node> nodes) {
@@ -41,12 +57,15 @@ public final class Forecast {
         List<Integer> places = IntStream.range(0, replicas.size()).boxed().toList();
         Map<Integer, Restart.Stage> stages = new HashMap<>();
         Set<Integer> clean = new HashSet<>();
+        Set<Integer> perhapsClean = new HashSet<>();
         Set<Integer> absent = new HashSet<>();
         for (int place : places) {
             Node node = nodes.apply(replicas.get(place));
             stages.put(place, stage(node));
             if (node.process() == ClusterAtEnd.Process.STOPPED_CLEANLY) {
                 clean.add(place);
+            } else if (node.process() == ClusterAtEnd.Process.STOPPED_UNSEEN) {
+                perhapsClean.add(place);
             }
             if (!node.isRunning() && !starts.test(node.id())) {
                 absent.add(place);
@@ -57,9 +76,9 @@ public final class Forecast {
         if (ANSWERS.size() > MOST_ANSWERS) {
             ANSWERS.clear();
         }
-        return ANSWERS.computeIfAbsent(new Question(new Restart(renamed, stages, clean), absent),
-            question -> question.restart().possibleLeaders(question.absent())).stream()
-            .map(place -> place == Leadership.NONE ? place : replicas.get(place)).collect(Collectors.toCollection(TreeSet::new));
+        return ANSWERS.computeIfAbsent(new Question(new Restart(renamed, stages, clean), absent, perhapsClean), Question::answer)
+            .stream().map(place -> place == Leadership.NONE ? place : replicas.get(place))
+            .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Set<Integer> places(List<Integer> replicas, Collection<Integer> brokers) {

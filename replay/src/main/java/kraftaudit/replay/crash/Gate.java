@@ -1,5 +1,6 @@
 package kraftaudit.replay.crash;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,9 @@ public final class Gate {
         /** At some point, a majority of the controllers can go on without the batch that another one has. */
         SPLITS_QUORUM,
         /** It starts a quorum that can drop the records on which this check relies. */
-        UNSETTLED
+        UNSETTLED,
+        /** It starts a node that is blocked. */
+        STAYS_BLOCKED
     }
 
     public record Objection(Flaw flaw, List<Loss> losses) {
@@ -71,13 +74,16 @@ public final class Gate {
 
     /** Stops after each step, and lets every node start that can. */
     private static Optional<Objection> apply(List<Step> stage, Progress progress, Map<String, List<Loss>> withoutPlan) {
-        if (blocksAndInstalls(stage)) {
+        if (releasesTooEarly(stage)) {
             return Optional.of(new Objection(Flaw.SPLITS_QUORUM, List.of()));
         }
         IntPredicate canStart = node -> !progress.isBlocked(node);
-        for (Step step : stage) {
+        // In the worst order, the brokers' folders change while the controllers can still start.
+        for (Step step : stage.stream().sorted(Comparator.comparing(one -> !(one instanceof Step.Cut))).toList()) {
             progress.apply(step);
-            if (progress.canSplit()) {
+            if (step instanceof Step.Start && progress.isBlocked(step.node())) {
+                return Optional.of(new Objection(Flaw.STAYS_BLOCKED, List.of()));
+            } else if (progress.canSplit() || step instanceof Step.Start && progress.isOvertaken(step.node())) {
                 return Optional.of(new Objection(Flaw.SPLITS_QUORUM, List.of()));
             }
             if (progress.hasQuorum(canStart)) {
@@ -92,14 +98,14 @@ public final class Gate {
         return Optional.empty();
     }
 
-    /** In some order, one controller then has the batch before the others are blocked. */
-    private static boolean blocksAndInstalls(List<Step> stage) {
-        return stage.stream().anyMatch(Step.Block.class::isInstance) && stage.stream().anyMatch(Step.Install.class::isInstance);
+    /** In some order, one controller can then start with the batch before the others are blocked. */
+    private static boolean releasesTooEarly(List<Step> stage) {
+        return stage.stream().anyMatch(Step.Block.class::isInstance) && stage.stream().anyMatch(Step.Release.class::isInstance);
     }
 
     /** The partitions that a step can put into a worse position. */
     private static Stream<ClusterAtEnd.Partition> touched(Step step, Progress progress) {
-        if (step instanceof Step.Install) {
+        if (step instanceof Step.Release || step instanceof Step.Install) {
             return progress.partitions().stream();
         } else if (step instanceof Step.Cut cut) {
             return Stream.of(progress.partition(cut.partition()));

@@ -30,7 +30,7 @@ public record Leadership(List<Integer> replicas, Set<Integer> isr, Set<Integer> 
      * What the controller applies to this partition.
      *
      * @param elr     whether eligible leader replicas are enabled
-     * @param unclean whether the controller elects a replica that is out of sync by itself
+     * @param unclean whether the controller may elect a replica that is out of sync by itself
      */
     public record Rules(boolean elr, int minIsr, boolean unclean) {
     }
@@ -39,6 +39,15 @@ public record Leadership(List<Integer> replicas, Set<Integer> isr, Set<Integer> 
         Value.Ids last = state.lastKnownEligible();
         return new Leadership(state.replicas().stream().boxed().toList(), ids(state.isr()), ids(state.eligible()),
             last.count() == 1 ? last.get(0) : NONE, Math.max(NONE, state.leader()), rules);
+    }
+
+    /** Whether no broker is left that Kafka would elect without an unclean election, whichever of them run. */
+    public boolean isStuck() {
+        return leader == NONE && isr.isEmpty() && eligible.isEmpty() && !replicas.contains(lastKnown);
+    }
+
+    Leadership withoutUncleanElection() {
+        return new Leadership(replicas, isr, eligible, lastKnown, leader, new Rules(rules.elr(), rules.minIsr(), false));
     }
 
     private static Set<Integer> ids(Value.Ids ids) {

@@ -21,6 +21,7 @@ final class Progress {
     private final Map<String, Offsets> saved = new HashMap<>();
     private final Set<Integer> blocked = new HashSet<>();
     private final Map<Integer, RepairBatch> installed = new HashMap<>();
+    private final Set<Integer> overtaken = new HashSet<>();
     private final Set<Integer> started = new HashSet<>();
 
     Progress(ClusterAtEnd cluster) {
@@ -28,6 +29,9 @@ final class Progress {
         forecast = new Forecast(cluster.nodes()::get);
         cluster.partitions().forEach(partition -> partitions.put(partition.name(), partition));
         started.addAll(cluster.running());
+        cluster.withTraces()
+            .forEach(id -> (cluster.nodes().get(id).trace() == ClusterAtEnd.Trace.BLOCKED ? blocked : overtaken).add(id));
+        cluster.saved().forEach(this::apply);
     }
 
     void apply(Step step) {
@@ -35,7 +39,11 @@ final class Progress {
             blocked.add(step.node());
         } else if (step instanceof Step.Install install) {
             installed.put(install.node(), install.batch());
-            blocked.remove(install.node());
+            overtaken.remove(install.node());
+        } else if (step instanceof Step.TakeOut) {
+            overtaken.remove(step.node());
+        } else if (step instanceof Step.Release) {
+            blocked.remove(step.node());
         } else if (step instanceof Step.Save save) {
             save(partitions.get(save.partition()), save.node(), save.folder(), save.from());
         } else if (step instanceof Step.Cut cut) {
@@ -79,16 +87,27 @@ final class Progress {
 
     /** The batch that a quorum with one of the repaired controllers has. Their logs end in the highest epoch. */
     RepairBatch batch() {
-        return installed.values().stream().findFirst().orElse(RepairBatch.NONE);
+        return released().map(installed::get).findFirst().orElse(RepairBatch.NONE);
+    }
+
+    private Stream<Integer> released() {
+        return installed.keySet().stream().filter(id -> !blocked.contains(id));
+    }
+
+    boolean isOvertaken(int node) {
+        return overtaken.contains(node);
     }
 
     /** Whether the controllers can come to disagree: on what the batch is, or because a majority can go on without it. */
     boolean canSplit() {
         List<Integer> unrepaired = cluster.voters().stream().filter(id -> !blocked.contains(id) && !installed.containsKey(id))
             .toList();
+        if (released().findAny().isEmpty()) {
+            return false;
+        }
         RepairBatch batch = batch();
-        boolean differ = installed.values().stream().anyMatch(other -> other != batch && !other.equals(batch));
-        return differ || !installed.isEmpty() && cluster.isMajority(unrepaired);
+        return installed.values().stream().anyMatch(other -> other != batch && !other.equals(batch))
+            || cluster.isMajority(unrepaired);
     }
 
     boolean hasQuorum(IntPredicate runs) {

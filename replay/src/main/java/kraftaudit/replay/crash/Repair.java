@@ -2,21 +2,24 @@ package kraftaudit.replay.crash;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How the nodes of a cluster can start without a loss, or why they cannot yet.
  *
  * @param controllers those that get the batch; empty if none is needed
+ * @param cleared     the other nodes on which an earlier repair has left something
  * @param rescues     the {@link Step.Save}s and {@link Step.Cut}s
  * @param waiting     the partitions that stay offline, because their complete replicas are on nodes that are held back
  */
-public record Repair(RepairBatch batch, List<Integer> controllers, List<Step> rescues, List<String> waiting,
-    Optional<Hold> hold) {
+public record Repair(RepairBatch batch, List<Integer> controllers, List<Integer> cleared, List<Step> rescues,
+    List<String> waiting, Optional<Hold> hold) {
     /** A plain start is safe. */
-    public static final Repair NONE = new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), Optional.empty());
+    public static final Repair NONE = new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
     public Repair {
         controllers = List.copyOf(controllers);
+        cleared = List.copyOf(cleared);
         rescues = List.copyOf(rescues);
         waiting = List.copyOf(waiting);
     }
@@ -47,12 +50,22 @@ public record Repair(RepairBatch batch, List<Integer> controllers, List<Step> re
     }
 
     static Repair of(Hold hold) {
-        return new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), Optional.of(hold));
+        return new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), List.of(), Optional.of(hold));
     }
 
-    /** The steps before the starts, in their order. */
+    /** The nodes that are blocked until the whole repair is verified. */
+    public List<Integer> blocked() {
+        return Stream.concat(controllers.stream(), cleared.stream()).sorted().toList();
+    }
+
+    /** What is done to the metadata log of a node that is blocked, in this order. */
+    public List<Step> onController(int node) {
+        return List.of(new Step.Block(node), cleared.contains(node) ? new Step.TakeOut(node) : new Step.Install(node, batch));
+    }
+
+    /** The steps before the starts. Within a stage, the nodes can come in any order. */
     public List<List<Step>> stages() {
-        return List.of(controllers.stream().<Step>map(Step.Block::new).toList(), rescues,
-            controllers.stream().<Step>map(id -> new Step.Install(id, batch)).toList());
+        return List.of(Stream.concat(blocked().stream().flatMap(id -> onController(id).stream()), rescues.stream()).toList(),
+            blocked().stream().<Step>map(Step.Release::new).toList());
     }
 }

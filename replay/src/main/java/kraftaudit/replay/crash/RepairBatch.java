@@ -8,7 +8,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.CRC32C;
 import kraftaudit.reader.event.Event;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
 
 /**
  * The metadata records that let only complete replicas lead.
@@ -57,6 +60,29 @@ public record RepairBatch(SortedMap<String, Election> elections, SortedSet<Strin
         return new Leadership(old.replicas(), new HashSet<>(election.isr()),
             election.clearsEligible() ? Set.of() : old.eligible(), election.clearsEligible() ? Leadership.NONE : old.lastKnown(),
             election.leader(), rules);
+    }
+
+    /**
+     * The broker epoch of the record before the signature. A controller is only released once all messages are saved, so this
+     * tells a later audit which those were.
+     */
+    public static long noteOf(List<Step> rescues) {
+        CRC32C note = new CRC32C();
+        rescues.stream().filter(Step.Save.class::isInstance).map(Step.Save.class::cast)
+            .map(save -> save.node() + " " + save.partition() + " " + save.from() + "\n").sorted()
+            .forEach(line -> line.chars().forEach(note::update));
+        return note.getValue();
+    }
+
+    /** Whether a log ends with a repair, so that no quorum has started from that log since. */
+    public static boolean endsLogOf(CopyHistory copy) {
+        return copy.state().events().only(Event.ProducerIds.class)
+            .anyMatch(ids -> isSignature(ids) && ids.at().offset() == copy.held().endOffset() - 1);
+    }
+
+    /** Whether a log ends with a repair that the quorum went on without. */
+    public static boolean isOvertaken(CaptureHistory cluster, CopyHistory copy) {
+        return endsLogOf(copy) && cluster.main().filter(main -> !main.copies().contains(copy.id().name())).isPresent();
     }
 
     /** Whether a record is the last one of a repair. */

@@ -58,11 +58,18 @@ public final class RepairPlanner {
         List<Integer> withLaterEpochs = progress.partitions().stream().flatMap(this::withLaterEpoch).toList();
         // While the quorum runs, the copy of a broker can simply be newer than that of the metadata.
         boolean wentBack = !withLaterEpochs.isEmpty() && !cluster.isMajority(cluster.running());
-        boolean unsettled = cluster.isUnsettled() || wentBack;
-        if (stakes.isEmpty() && !unsettled) {
+        // A controller that was not copied may have the earlier repair. Only a later one, or a running quorum, settles that.
+        boolean halfRepaired = !cluster.withTraces().isEmpty() && !cluster.isMajority(cluster.running());
+        List<String> stuck = progress.partitions().stream().filter(partition -> partition.leadership().isStuck())
+            .map(Partition::name).toList();
+        List<Integer> unseenOfStuck = stuck.stream().flatMap(name -> progress.partition(name).replicas().stream())
+            .filter(replica -> replica.log().isEmpty()).map(Replica::broker).toList();
+        boolean unsettled = cluster.isUnsettled() || wentBack || halfRepaired || !stuck.isEmpty();
+        if (stakes.isEmpty() && !unsettled && cluster.withTraces().isEmpty()) {
             return Repair.NONE;
-        } else if (!stakes.unknown().isEmpty()) {
-            return hold(Obstacle.LOGS_UNKNOWN, stakes.unknown().stream().map(Loss::broker));
+        } else if (!stakes.unknown().isEmpty() || !unseenOfStuck.isEmpty()) {
+            Stream<Integer> unseen = stakes.unknown().stream().map(Loss::broker);
+            return hold(Obstacle.LOGS_UNKNOWN, Stream.concat(unseen, unseenOfStuck.stream()));
         } else if (stakes.avoidable().isEmpty() && !unsettled) {
             return rescue(RepairBatch.NONE, List.of());
         }
@@ -86,8 +93,9 @@ public final class RepairPlanner {
         if (!ahead.isEmpty()) {
             return hold(Obstacle.METADATA_BEHIND, ahead.stream());
         }
-        List<String> electing = Stream.concat(stakes.avoidable().stream().map(Loss::partition),
-            progress.partitions().stream().filter(this::waitsInVain).map(Partition::name)).distinct().toList();
+        List<String> electing = Stream.of(stakes.avoidable().stream().map(Loss::partition), stuck.stream(),
+            progress.partitions().stream().filter(this::waitsInVain).map(Partition::name)).flatMap(names -> names).distinct()
+            .toList();
         electing.forEach(name -> Gaps.of(progress.partition(name)).cuts().forEach(this::add));
         return rescue(batch(electing.stream().map(progress::partition).toList()), controllers);
     }
@@ -102,14 +110,18 @@ public final class RepairPlanner {
     }
 
     private static boolean canGetBatch(Node voter) {
-        boolean sound = voter.metadataLog() == MetadataLog.SOUND || voter.metadataLog() == MetadataLog.LACKS_DECISIONS;
-        return voter.metadataLog() == MetadataLog.REPLACED || sound && !voter.isRunning();
+        return switch (voter.metadataLog()) {
+            case SOUND, LACKS_DECISIONS, OLDER -> !voter.isRunning();
+            case REPLACED -> true;
+            case UNFIT, AHEAD -> false;
+        };
     }
 
     /** While the quorum works, brokers that have nothing at stake may start. Otherwise the controllers are needed as they are. */
     private Repair hold(Obstacle obstacle, Stream<Integer> about) {
         Set<Integer> involved = Stream.of(stakes.avoidable(), stakes.unavoidable(), stakes.unknown()).flatMap(List::stream)
             .flatMap(loss -> progress.partition(loss.partition()).leadership().replicas().stream()).collect(Collectors.toSet());
+        involved.addAll(cluster.withTraces());
         boolean quorumGoesOn = obstacle != Obstacle.CONTROLLERS_RUN && cluster.isMajority(cluster.running());
         return Repair.of(new Repair.Hold(obstacle, about.toList(),
             cluster.down().stream().filter(id -> !quorumGoesOn || involved.contains(id)).toList()));
@@ -187,7 +199,8 @@ public final class RepairPlanner {
                 waiting.add(name);
             }
         }
-        return new Repair(batch, controllers, rescues, waiting, Optional.empty());
+        List<Integer> cleared = cluster.withTraces().stream().filter(id -> !controllers.contains(id)).toList();
+        return new Repair(batch, controllers, cleared, rescues, waiting, Optional.empty());
     }
 
     /** A gap comes first, because cutting the log there also saves its end. Then comes the largest loss. */

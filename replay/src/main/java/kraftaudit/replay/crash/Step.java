@@ -4,7 +4,7 @@ package kraftaudit.replay.crash;
 public sealed interface Step {
     int node();
 
-    /** Keeps a stopped controller from starting until it gets the batch. */
+    /** Keeps a stopped controller from starting until it is released. */
     record Block(int node) implements Step {
     }
 
@@ -20,8 +20,16 @@ public sealed interface Step {
     record Serve(int node, String partition, ReplicaLog log) implements Step {
     }
 
-    /** Appends the batch to the metadata log of a stopped controller, and lets it start again. */
+    /** Appends the batch to the metadata log of a stopped controller. */
     record Install(int node, RepairBatch batch) implements Step {
+    }
+
+    /** Takes an earlier repair that the quorum went on without, if there is one, out of a stopped controller's log. */
+    record TakeOut(int node) implements Step {
+    }
+
+    /** Lets a blocked controller start again. */
+    record Release(int node) implements Step {
     }
 
     /** Gives a controller the leader epochs back that an earlier repair took away. */

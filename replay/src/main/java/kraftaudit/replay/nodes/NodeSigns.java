@@ -29,7 +29,7 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         SAME_PROCESS,
         /** {@code collect} saw no process, or the user says that it was stopped. */
         SAID_STOPPED,
-        /** A repair that was begun keeps it from starting. */
+        /** A repair keeps it from starting, or it has one with which it would have won the last election. */
         BLOCKED,
         SOME_DISK_CLOSED,
         /** Kafka counts a shutdown as clean only if every log directory says so. */

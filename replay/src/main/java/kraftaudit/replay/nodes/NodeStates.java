@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.nodes.NodeSigns.Sign;
 
@@ -72,6 +73,12 @@ public final class NodeStates {
         return all.getOrDefault(node, named.contains(node) ? Liveness.STOPPED : Liveness.UNKNOWN);
     }
 
+    /** What the model of a restart takes a node for. */
+    public ClusterAtEnd.Process process(int node) {
+        boolean unseen = liveness(node) == Liveness.STOPPED_CLEANLY && signs(node).isEmpty();
+        return unseen ? ClusterAtEnd.Process.STOPPED_UNSEEN : liveness(node).process();
+    }
+
     /** Empty if they are unknown. */
     public List<Integer> voters() {
         return voters;
@@ -96,6 +103,17 @@ public final class NodeStates {
         boolean live = vouchedFor || unsure.stream().anyMatch(node -> node.has(Sign.SEEN_RUNNING)) || !endTogether;
         return live || unsure.stream().filter(node -> node.has(Sign.HAS_PARTITIONS)).count() < 2 ? List.of()
             : unsure.stream().map(NodeSigns::id).toList();
+    }
+
+    /**
+     * The brokers that only count as running because nothing shows otherwise. Without a quorum, nobody fences a broker that has
+     * crashed, and one that has come back looks as if it had never been away. Empty if {@code collect} saw the quorum at work.
+     */
+    public List<Integer> unconfirmed() {
+        long working = nodes.stream()
+            .filter(node -> voters.contains(node.id()) && node.has(Sign.SEEN_RUNNING) && !hasNoQuorum(node)).count();
+        return 2 * working > voters.size() ? List.of() : brokers.keySet().stream().filter(id -> !liveness(id).mayBeDown())
+            .filter(id -> signs(id).filter(node -> node.has(Sign.SAME_PROCESS)).isEmpty()).sorted().toList();
     }
 
     /** With the quorum gone, nobody would have fenced a broker that died with it. */

@@ -11,6 +11,8 @@ final class Assignment {
     final boolean hasElr;
     final int minIsr;
     boolean allowsUnclean;
+    /** Up to Kafka 4.1.0, the last known leader is noted whenever the ISR becomes empty, even if there is none. */
+    boolean notesAnyLeader;
     List<Integer> isr;
     List<Integer> elr = List.of();
     List<Integer> lastKnownElr = List.of();
@@ -30,6 +32,7 @@ final class Assignment {
 
     Assignment copy() {
         Assignment copy = new Assignment(replicas, hasElr, minIsr, allowsUnclean);
+        copy.notesAnyLeader = notesAnyLeader;
         copy.isr = isr;
         copy.elr = elr;
         copy.lastKnownElr = lastKnownElr;
@@ -90,6 +93,9 @@ final class Assignment {
         if (elected >= 0 && (!clean || newElr.contains(elected))) {
             newIsr = List.of(elected);
             newElr = clean ? without(newElr, elected) : List.of();
+        }
+        if (notesAnyLeader && hasElr && newIsr.isEmpty() && !isr.isEmpty()) {
+            lastKnownElr = List.of(leader);
         }
         if (elected != leader) {
             boolean remembers = hasElr && elected < 0;

@@ -11,6 +11,7 @@ import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.ClusterAtEnd.Node;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.ClusterAtEnd.Replica;
+import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.ReplicaLog;
@@ -30,21 +31,29 @@ enum Canary {
     UNEXAMINED_REPLICA_IS_LEFT_OUT,
     CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED,
     UNCOMMITTED_CHANGES_ARE_TRUSTED,
-    LEADER_EPOCHS_ARE_NOT_COMPARED;
+    LEADER_EPOCHS_ARE_NOT_COMPARED,
+    FENCED_BROKERS_SHARE_THE_ISR,
+    UNSEEN_SETTINGS_COUNT_AS_OFF,
+    UNSEEN_SHUTDOWN_IS_TRUSTED;
 
     Set<Integer> held(Set<Integer> held) {
         return this == ISR_HAS_A_BROKER_THAT_NEVER_RETURNS ? Set.of() : held;
     }
 
     /** What the planner is told. */
-    ClusterAtEnd seen(ClusterAtEnd copies) {
+    ClusterAtEnd seen(ClusterAtEnd copies, History history) {
         SortedMap<Integer, Node> nodes = new TreeMap<>(copies.nodes());
         nodes.replaceAll((id, node) -> overlooks(node.metadataLog())
             ? new Node(id, node.process(), node.unfenced(), MetadataLog.SOUND) : node);
+        if (this == FENCED_BROKERS_SHARE_THE_ISR) {
+            nodes.replaceAll((id, node) ->
+                new Node(id, node.process(), node.unfenced() || !node.isRunning(), node.metadataLog()));
+        }
         return new ClusterAtEnd(nodes, copies.voters(), copies.partitions().stream().map(partition -> new Partition(
-            partition.name(), partition.topic(), partition.leadership(),
+            partition.name(), partition.topic(), seen(partition.leadership(), history),
             this == LEADER_EPOCHS_ARE_NOT_COMPARED ? Integer.MAX_VALUE : partition.leaderEpoch(),
-            partition.replicas().stream().map(this::seen).toList(), partition.leftovers())).toList());
+            partition.replicas().stream().map(replica -> seen(replica, nodes.get(replica.broker()))).toList(),
+            partition.leftovers())).toList());
     }
 
     private boolean overlooks(MetadataLog log) {
@@ -52,19 +61,29 @@ enum Canary {
             || this == UNCOMMITTED_CHANGES_ARE_TRUSTED && log == MetadataLog.LACKS_DECISIONS;
     }
 
-    private Replica seen(Replica replica) {
+    private Leadership seen(Leadership known, History history) {
+        boolean unclean = known.rules().unclean() && !(this == UNSEEN_SETTINGS_COUNT_AS_OFF && history.hidesSettings);
+        return new Leadership(known.replicas(), known.isr(), known.eligible(), known.lastKnown(), known.leader(),
+            new Leadership.Rules(known.rules().elr(), known.rules().minIsr(), unclean));
+    }
+
+    private Replica seen(Replica replica, Node node) {
+        if (this == UNSEEN_SHUTDOWN_IS_TRUSTED && node.process() == ClusterAtEnd.Process.STOPPED_UNSEEN) {
+            return new Replica(replica.broker(), replica.log(), true, false);
+        }
         boolean leftOut = this == UNEXAMINED_REPLICA_IS_LEFT_OUT && replica.log().isEmpty() && !replica.intact();
         return leftOut ? new Replica(replica.broker(), Optional.of(ReplicaLog.EMPTY), false, false) : replica;
     }
 
     /** What the operator is told. */
-    List<List<Step>> stages(Repair repair) {
-        return repair.stages().stream().map(stage -> stage.stream().filter(step -> keeps(step, repair))
+    List<List<Step>> stages(Advisor.Advice advice) {
+        Repair repair = advice.repair();
+        return advice.stages().stream().map(stage -> stage.stream().filter(step -> keeps(step, repair))
             .map(step -> step instanceof Step.Install install ? altered(install, repair) : step).toList()).toList();
     }
 
     private boolean keeps(Step step, Repair repair) {
-        boolean onController = step instanceof Step.Block || step instanceof Step.Install;
+        boolean onController = step instanceof Step.Block || step instanceof Step.Install || step instanceof Step.Release;
         return switch (this) {
             case ONLY_A_MINORITY_GETS_THE_BATCH -> !onController || step.node() == repair.controllers().get(0);
             case CONTROLLERS_ARE_NOT_BLOCKED -> !(step instanceof Step.Block);

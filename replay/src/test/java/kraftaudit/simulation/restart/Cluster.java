@@ -57,6 +57,8 @@ final class Cluster {
             List<Integer> replicas = shuffled(brokers).subList(0, Math.min(brokers.size(), any(List.of(1, 2, 2, 3, 3, 3, 3, 4))));
             topics.add(new Topic("t" + i, new Assignment(replicas, elr, 1 + random.nextInt(2), random.nextInt(5) == 0)));
         }
+        boolean old = random.nextInt(3) == 0;
+        topics.forEach(topic -> topic.assignment.notesAnyLeader = old);
     }
 
     List<Integer> nodes() {

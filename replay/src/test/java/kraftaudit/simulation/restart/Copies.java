@@ -13,6 +13,7 @@ import kraftaudit.replay.crash.ClusterAtEnd.Process;
 import kraftaudit.replay.crash.Leadership;
 import kraftaudit.replay.crash.Offsets;
 import kraftaudit.replay.crash.ReplicaLog;
+import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.simulation.restart.Cluster.Topic;
 
 /** What an audit of the nodes' copies would see. It is not told which messages were acknowledged. */
@@ -22,30 +23,28 @@ final class Copies {
 
     private final History history;
     private final Cluster cluster;
+    private final NodeStates states;
     private final boolean recovering;
 
-    private Copies(History history, boolean recovering) {
+    private Copies(History history, NodeStates states, boolean recovering) {
         this.history = history;
+        this.states = states;
         cluster = history.cluster;
         this.recovering = recovering;
     }
 
     /** @param recovering whether the controllers get a new log, in which no replica can be trusted to be in sync */
-    static ClusterAtEnd of(History history, boolean recovering) {
-        Copies copies = new Copies(history, recovering);
+    static ClusterAtEnd of(History history, NodeStates states, boolean recovering) {
+        Copies copies = new Copies(history, states, recovering);
         SortedMap<Integer, ClusterAtEnd.Node> nodes = new TreeMap<>();
         history.cluster.nodes().forEach(id -> nodes.put(id,
-            new ClusterAtEnd.Node(id, copies.process(id), history.cluster.unfenced.contains(id), copies.metadataLog(id))));
+            new ClusterAtEnd.Node(id, states.process(id), history.cluster.unfenced.contains(id), copies.metadataLog(id))));
         return new ClusterAtEnd(nodes, history.cluster.voters, history.cluster.topics.stream().map(copies::partition).toList());
     }
 
-    private Process process(int node) {
-        if (cluster.running.contains(node)) {
-            return Process.RUNNING;
-        } else if (history.waiting.contains(node) && !recovering) {
-            return Process.WAITING;
-        }
-        return cluster.stoppedCleanly.contains(node) ? Process.STOPPED_CLEANLY : Process.CRASHED;
+    /** As far as the audit can tell. */
+    private boolean serves(int broker) {
+        return cluster.unfenced.contains(broker) && states.process(broker) == Process.RUNNING;
     }
 
     private MetadataLog metadataLog(int node) {
@@ -65,7 +64,7 @@ final class Copies {
         Assignment known = topic.assignment;
         Leadership leadership = new Leadership(known.replicas, Set.copyOf(known.isr), Set.copyOf(known.elr),
             known.lastKnownElr.stream().findFirst().orElse(-1), known.leader,
-            new Leadership.Rules(known.hasElr, known.minIsr, known.allowsUnclean));
+            new Leadership.Rules(known.hasElr, known.minIsr, known.allowsUnclean || history.hidesSettings));
         List<ClusterAtEnd.Leftover> leftovers = new ArrayList<>();
         topic.disks.forEach((broker, disk) -> {
             Offsets behind = offsets(disk.behindHole.values());
@@ -82,12 +81,12 @@ final class Copies {
 
     private ClusterAtEnd.Replica replica(Topic topic, int broker) {
         Disk disk = topic.disks.get(broker);
-        boolean stoppedWhole = cluster.stoppedCleanly.contains(broker) && disk.exists;
-        boolean intact = !recovering && (cluster.serves(broker) || stoppedWhole);
+        boolean stoppedWhole = states.process(broker) == Process.STOPPED_CLEANLY && disk.exists;
+        boolean intact = !recovering && (serves(broker) || stoppedWhole);
         ReplicaLog log = new ReplicaLog(disk.exists ? SERVED : "", disk.start, disk.end,
             disk.log.isEmpty() ? disk.notedEpoch : disk.lastEpoch(), offsets(disk.log.values()), disk.checkpoint, disk.synced);
-        boolean moving = cluster.serves(broker) && broker != topic.assignment.leader
-            && (cluster.isLed(topic) || topic.assignment.isr.contains(broker));
+        boolean moving = serves(broker) && broker != topic.assignment.leader
+            && (serves(topic.assignment.leader) || topic.assignment.isr.contains(broker));
         return new ClusterAtEnd.Replica(broker, history.unseen.contains(broker) || moving ? Optional.empty() : Optional.of(log),
             intact, disk.missedUncleanLeader && !history.unseen.contains(broker));
     }

@@ -26,6 +26,20 @@ final class History {
     /** The partitions and the unfenced brokers as a majority of the voters has them, if a minority has logged more. */
     final Map<Topic, Assignment> committed = new HashMap<>();
     final Set<Integer> committedUnfenced = new TreeSet<>();
+    final Set<Integer> newDisks = new TreeSet<>();
+    final Set<Integer> restored = new TreeSet<>();
+    /** Nodes that were down before the disaster. */
+    final Set<Integer> downBefore = new TreeSet<>();
+    /** Brokers whose controlled shutdown is in the metadata, whatever became of their disks afterwards. */
+    final Set<Integer> shutDown = new TreeSet<>();
+    /** Brokers with a clean-shutdown file that the controller does not accept. */
+    final Set<Integer> staleMarkers = new TreeSet<>();
+    /** Nodes whose copies do not say whether Kafka was running. */
+    final Set<Integer> withoutNotes = new TreeSet<>();
+    /** Whether the copies lack the settings of a controller. */
+    boolean hidesSettings;
+    /** Whether the operator says which nodes are stopped, and adds the text logs. */
+    boolean namesStopped;
     private final Random random;
     private final Map<Topic, Map<Integer, Disk>> snapshots = new HashMap<>();
     private final Map<Topic, Assignment> oldMetadata = new HashMap<>();
@@ -47,7 +61,14 @@ final class History {
             restartInTurn(1 + random.nextInt(4));
         }
         work(random.nextInt(6));
+        cluster.nodes().stream().filter(id -> !cluster.running.contains(id)).forEach(downBefore::add);
         disaster();
+        hidesSettings = oneIn(3);
+        namesStopped = oneIn(3);
+        int hiding = random.nextInt(3);
+        cluster.nodes().stream().filter(id -> random.nextInt(2) < hiding).forEach(withoutNotes::add);
+        // No file tells a broker that a working quorum is about to fence from one that dies just after it was copied.
+        namesStopped |= cluster.isMajority(cluster.running) && !cluster.running.containsAll(cluster.unfenced);
     }
 
     private boolean oneIn(int count) {
@@ -139,6 +160,7 @@ final class History {
             }
         }
         List<Integer> down = cluster.nodes().stream().filter(id -> !cluster.running.contains(id)).toList();
+        shutDown.addAll(cluster.stoppedCleanly);
         for (int node : down) {
             damage(node);
             if (cluster.isMajority(cluster.running) && cluster.unfenced.contains(node) && !oneIn(3)) {
@@ -150,18 +172,12 @@ final class History {
         } else if (down.containsAll(cluster.nodes()) && cluster.voters.size() > 1 && oneIn(8)) {
             fenceWithoutCommit();
         }
-        down.stream().filter(id -> oneIn(25) && !hidesItsLoss(id)).forEach(unseen::add);
+        down.stream().filter(id -> oneIn(25)).forEach(unseen::add);
         Set<Integer> others = new TreeSet<>(cluster.nodes());
         cluster.shuffled(down).stream().limit(oneIn(6) ? 1 : 0).filter(id -> others.remove(id) && cluster.isMajority(others))
             .forEach(held::add);
         down.stream().filter(id -> !cluster.isMajority(cluster.running) && !cluster.stoppedCleanly.contains(id) && oneIn(30))
             .forEach(waiting::add);
-    }
-
-    /** A plan trusts a controlled shutdown. That a folder was removed afterwards shows only in a copy of that broker. */
-    private boolean hidesItsLoss(int node) {
-        return cluster.stoppedCleanly.contains(node)
-            && cluster.topics.stream().map(topic -> topic.disks.get(node)).anyMatch(disk -> disk != null && !disk.exists);
     }
 
     private void damage(int node) {
@@ -172,6 +188,11 @@ final class History {
         }
         if (newDisk || restored) {
             cluster.stoppedCleanly.remove(node);
+            (newDisk ? newDisks : this.restored).add(node);
+        } else if (cluster.brokers.contains(node) && oneIn(15)) {
+            // It was started once more, and stopped before it could register.
+            cluster.stoppedCleanly.remove(node);
+            staleMarkers.add(node);
         }
         for (Topic topic : cluster.topics) {
             Disk disk = topic.disks.get(node);
@@ -183,7 +204,7 @@ final class History {
             } else if (disk != null && restored) {
                 topic.disks.put(node, snapshots.get(topic).get(node));
                 topic.disks.get(node).missedUncleanLeader = true;
-            } else if (disk != null && !cluster.stoppedCleanly.contains(node)) {
+            } else if (disk != null && !shutDown.contains(node)) {
                 losePages(disk);
             }
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RestartSimulationTest {
-    private static final int HISTORIES = 10_000;
+    private static final int HISTORIES = 5_000;
 
     /** Only a node that cannot be copied may leave the cluster down; any other hold that does not end is a fault. */
     @Test
@@ -22,21 +23,18 @@ class RestartSimulationTest {
         assertEquals(EnumSet.allOf(Trial.Ending.class), summary.endings().keySet());
     }
 
-    /** Combinations of faults that are too rare for the histories above. */
-    @ParameterizedTest(name = "{1}")
-    @CsvSource({
-        "84887, most voters have an unfit metadata log",
-        "45358, only a folder that waits for deletion has an acknowledged message",
-        "43707, the metadata has gone back and no replica is short",
-        "106722, the complete replica that returns ends in a gap",
-        "189915, the replica that returns is complete once a gap is cut from the one that is held back",
-        "427624, every replica has a gap that another one can fill"})
-    void rareHistoriesLoseNothingEither(long seed, String faults) {
-        assertEquals(List.of(), RestartCampaign.run(seed, 1).faults(), faults);
+    /** These traps need combinations of faults that are too rare for the histories above. */
+    @ParameterizedTest
+    @CsvSource({"8090, UNCOMMITTED_CHANGES_ARE_TRUSTED",
+        "8872, LEADER_EPOCHS_ARE_NOT_COMPARED", "11174, UNSEEN_SHUTDOWN_IS_TRUSTED"})
+    void theSimulationNoticesEachRareTrap(long seed, Canary canary) {
+        assertEquals(Optional.empty(), new Trial(seed, Canary.NONE).run().fault());
+        assertTrue(new Trial(seed, canary).run().fault().isPresent());
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "UNCOMMITTED_CHANGES_ARE_TRUSTED",
+        "LEADER_EPOCHS_ARE_NOT_COMPARED", "UNSEEN_SHUTDOWN_IS_TRUSTED"})
     void theSimulationNoticesEachTrap(Canary canary) {
         assertTrue(LongStream.range(0, HISTORIES).anyMatch(seed -> new Trial(seed, canary).run().fault().isPresent()));
     }

@@ -21,6 +21,7 @@ final class Restarting {
     private final History history;
     private final Cluster cluster;
     private final Set<Integer> blocked = new HashSet<>();
+    private final Set<Integer> told = new HashSet<>();
     private final Map<Integer, RepairBatch> batches = new HashMap<>();
 
     Restarting(History history) {
@@ -36,8 +37,11 @@ final class Restarting {
         if (step instanceof Step.Block) {
             blocked.add(step.node());
         } else if (step instanceof Step.Install install) {
-            blocked.remove(step.node());
             batches.put(step.node(), install.batch());
+        } else if (step instanceof Step.Release) {
+            blocked.remove(step.node());
+        } else if (step instanceof Step.Start) {
+            told.add(step.node());
         } else if (step instanceof Step.Save save) {
             Topic topic = topic(save.partition());
             save((save.folder().equals(Copies.DELETED) ? topic.deleted : topic.disks).get(save.node()), save.from());
@@ -54,10 +58,16 @@ final class Restarting {
         saved.addAll(disk.behindHole.tailMap(from).values());
     }
 
-    /** Returns what killed a node, if anything did. */
-    Optional<String> startAll() {
+    /**
+     * Returns what killed a node, if anything did.
+     *
+     * @param byThemselves whether every node starts that can, and not only those that the plan starts
+     */
+    Optional<String> startAll(boolean byThemselves) {
+        batches.keySet().removeAll(blocked);
         List<Integer> starting = cluster.shuffled(cluster.nodes().stream()
-            .filter(id -> !cluster.running.contains(id) && !history.held.contains(id) && !blocked.contains(id)).toList());
+            .filter(id -> !cluster.running.contains(id) && !history.held.contains(id) && !blocked.contains(id))
+            .filter(id -> byThemselves || told.contains(id) || history.waiting.contains(id)).toList());
         Set<Integer> up = new HashSet<>(cluster.running);
         for (int node : starting) {
             if (!cluster.isMajority(up)) {

@@ -1,23 +1,27 @@
 package kraftaudit.simulation.restart;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Gate;
 import kraftaudit.replay.crash.Repair;
-import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.simulation.restart.Cluster.Topic;
 
 /** One history from the disaster to the verdict, with an operator who does what the plan and its holds say. */
 final class Trial {
-    private static final int MOST_PLANS = 6;
+    private static final int MOST_PLANS = 8;
 
     private final History history;
     private final Cluster cluster;
     private final Canary canary;
+    private final Advisor advisor;
     private boolean recovering;
 
     /** How a history ended. */
@@ -31,22 +35,51 @@ final class Trial {
     }
 
     Trial(long seed, Canary canary) {
+        this(seed, canary, Advisor.MODEL);
+    }
+
+    Trial(long seed, Canary canary, Advisor advisor) {
         history = new History(seed);
         cluster = history.cluster;
         this.canary = canary;
+        this.advisor = advisor;
     }
 
     Result run() {
         for (int attempt = 0; attempt < MOST_PLANS; attempt++) {
-            ClusterAtEnd copies = Copies.of(history, recovering);
-            Repair repair = RepairPlanner.plan(canary.seen(copies), List.of(), canary.held(history.held));
-            if (repair.hold().isEmpty()) {
-                return follow(copies, repair);
-            } else if (!lift(repair.hold().get())) {
+            NodeStates states = Signs.of(history, recovering);
+            ClusterAtEnd copies = Copies.of(history, states, recovering);
+            Advisor.Advice advice = (recovering ? Advisor.MODEL : advisor).advise(states, canary.seen(copies, history),
+                canary.held(history.held));
+            Optional<Repair.Hold> hold = advice.repair().hold();
+            if (hold.isEmpty() && !cluster.isMajority(cluster.running) && !cluster.running.containsAll(advice.toConfirm())) {
+                history.waiting.removeAll(advice.toConfirm());
+                history.namesStopped = true;
+            } else if (hold.isEmpty() && (history.namesStopped || canBeFollowed(advice))) {
+                return follow(copies, advice);
+            } else if (!history.namesStopped) {
+                // Every hold asks for a new audit, and an operator who sees that the plan does not fit names the stopped nodes.
+                history.namesStopped = true;
+            } else if (!lift(hold.get())) {
                 return new Result(Ending.HELD_FOR_COPIES, Optional.empty(), false);
             }
         }
         return new Result(Ending.HELD_FOR_COPIES, Optional.of("the holds do not end"), false);
+    }
+
+    /** The script refuses to change a node that runs. A plan that starts nothing does not help. */
+    private boolean canBeFollowed(Advisor.Advice advice) {
+        List<Step> steps = advice.stages().stream().flatMap(List::stream).toList();
+        return steps.stream().anyMatch(Step.Start.class::isInstance)
+            && steps.stream().noneMatch(step -> !(step instanceof Step.Start)
+                && (cluster.running.contains(step.node()) || history.waiting.contains(step.node())));
+    }
+
+    /** The nodes of a stage come in any order, and each does its own steps in theirs. */
+    private List<Step> inAnyOrder(List<Step> stage) {
+        Map<Integer, Deque<Step>> byNode = stage.stream()
+            .collect(Collectors.groupingBy(Step::node, Collectors.toCollection(ArrayDeque::new)));
+        return cluster.shuffled(stage).stream().map(step -> byNode.get(step.node()).pop()).toList();
     }
 
     /** False if a node cannot be copied. */
@@ -68,13 +101,17 @@ final class Trial {
         return true;
     }
 
-    private Result follow(ClusterAtEnd copies, Repair repair) {
-        List<List<Step>> stages = new ArrayList<>(canary.stages(repair));
-        List<Step> steps = stages.stream().flatMap(stage -> cluster.shuffled(stage).stream()).toList();
-        stages.add(copies.down().stream().filter(id -> !history.held.contains(id)).<Step>map(Step.Start::new).toList());
+    private Result follow(ClusterAtEnd copies, Advisor.Advice advice) {
+        Repair repair = advice.repair();
+        List<List<Step>> stages = canary.stages(advice);
+        List<Step> steps = stages.stream().flatMap(stage -> inAnyOrder(stage).stream()).toList();
+        int changes = (int) steps.stream().filter(step -> !(step instanceof Step.Start)).count();
+        // Otherwise the operator has to audit again for the nodes that the plan takes for running.
+        boolean knowsWhoIsDown = cluster.nodes().stream().allMatch(id ->
+            cluster.running.contains(id) || copies.down().contains(id));
         boolean refused = Gate.check(copies, stages).isPresent();
         Judge judge = new Judge(cluster, history.unseen);
-        boolean interrupted = !steps.isEmpty() && cluster.random.nextInt(4) == 0;
+        boolean interrupted = changes > 0 && cluster.random.nextInt(4) == 0;
         if (interrupted) {
             judge.noteWorstCase(topic -> topic.assignment, cluster.unfenced);
             judge.noteWorstCase(topic -> history.committed.getOrDefault(topic, topic.assignment),
@@ -84,9 +121,9 @@ final class Trial {
             recover();
         }
         Restarting restart = new Restarting(history);
-        steps.subList(0, interrupted ? cluster.random.nextInt(steps.size()) : steps.size()).forEach(restart::carryOut);
-        Optional<String> fault = restart.startAll().or(() -> judge.lost(restart.saved))
-            .or(() -> interrupted ? Optional.empty() : notServed(repair).or(judge::unequal));
+        steps.subList(0, interrupted ? cluster.random.nextInt(changes) : steps.size()).forEach(restart::carryOut);
+        Optional<String> fault = restart.startAll(interrupted).or(() -> judge.lost(restart.saved))
+            .or(() -> interrupted || !knowsWhoIsDown ? Optional.empty() : notServed(repair).or(judge::unequal));
         return new Result(interrupted ? Ending.INTERRUPTED : ending(repair), fault, refused);
     }
 

@@ -1,0 +1,108 @@
+package kraftaudit.audit.repair;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.Step;
+
+/**
+ * The steps that carry out a repair: one command on each node, and one that releases each controller. The planner puts the check
+ * of the receipts between them.
+ */
+public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
+    /** The option without which no repair is written for an unknown Kafka. */
+    public static final String ON_REQUEST = "--untried-release";
+    private static final String DRILLED = "3.6, 3.9 and 4.4";
+
+    /** The calls of the repair program. Each has its arguments, its node and its effect for the gate. */
+    public interface Calls {
+        List<OnController> onControllers(Repair repair);
+
+        /** @param rescues {@link Step.Save}s and {@link Step.Cut}s */
+        List<Task> rescue(List<Step> rescues);
+
+        /** Checks that the replicas which the batch calls complete are still as they were copied. */
+        List<Task> completeReplicas(Repair repair);
+    }
+
+    /** The two calls for one controller, which name the same two states of its log. */
+    public record OnController(Task install, Task release) {
+    }
+
+    /**
+     * @param others  the rest of the plan. A node whose folders it changes cannot be compared with its copy again
+     * @param untried whether an unknown Kafka may have written the log
+     */
+    public List<Action> of(List<Action> others, boolean untried) {
+        if (repair.blocked().isEmpty()) {
+            return rescue();
+        }
+        List<Integer> changed = others.stream().filter(action -> action.type() == Type.REPAIR_FILES)
+            .flatMap(action -> action.nodes().stream()).toList();
+        List<OnController> controllers = calls.onControllers(repair);
+        List<Task> onBrokers = Stream.concat(calls.rescue(repair.rescues()).stream(), calls.completeReplicas(repair).stream())
+            .toList();
+        List<Task> all = Stream.concat(controllers.stream().map(OnController::install), onBrokers.stream()).toList();
+        List<Integer> nodes = all.stream().map(RepairSteps::node).toList();
+        List<Task> releases = controllers.stream().map(own -> own.release().after(onBrokers.stream()
+            .filter(task -> node(task) == node(own.install()) && !changed.contains(node(task))).toList())).toList();
+        boolean installs = !repair.controllers().isEmpty();
+        List<Action> actions = new ArrayList<>();
+        actions.add(Action.keepDown(cluster.down().stream().filter(id -> installs || nodes.contains(id)).toList()));
+        actions.add(new Action(Type.REPAIR_METADATA, nodes, words(untried), List.of(), all));
+        actions.add(new Action(Type.RELEASE_CONTROLLERS, repair.blocked(), "Lift the block. The command needs the joined "
+            + "verified.txt, and refuses unless the repair is complete on all nodes.", List.of(), releases));
+        if (installs) {
+            actions.add(Action.of(Type.START, cluster.down(), "The incomplete replicas will fetch their missing messages."));
+        }
+        return actions;
+    }
+
+    /** A recovery writes the batch into its own log, so the controllers get no step here. */
+    List<Action> ofRecovery() {
+        Stream<Action> check = repair.controllers().isEmpty() ? Stream.empty()
+            : Stream.of(new Action(Type.VERIFY, List.of(), "", List.of(), calls.completeReplicas(repair)));
+        return Stream.concat(rescue().stream(), check).toList();
+    }
+
+    private List<Action> rescue() {
+        List<Integer> brokers = repair.rescues().stream().map(Step::node).toList();
+        return brokers.isEmpty() ? List.of()
+            : List.of(new Action(Type.SAVE, brokers, "Save" + saved(), List.of(), calls.rescue(repair.rescues())),
+                Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
+    }
+
+    private static int node(Task task) {
+        return task.done().orElseThrow().node();
+    }
+
+    private String saved() {
+        String words = " the messages that Kafka would discard on startup. The file offsets.csv lists them. To resend them "
+            + "later, read them with kafka-dump-log.sh --print-data-log.";
+        return repair.rescues().stream().noneMatch(Step.Cut.class::isInstance) ? words
+            : words + " A replica that has a gap in its offsets is truncated there, and later catches up from its leader.";
+    }
+
+    private String words(boolean untried) {
+        String saves = repair.rescues().isEmpty() ? "" : " The command also saves" + saved();
+        if (repair.controllers().isEmpty()) {
+            return "Clear what the earlier repair has left. Records that the quorum went on without are moved aside." + saves;
+        }
+        String what = repair.batch().isEmpty() ? "Give each controller the last records of the best metadata log."
+            : "Make Kafka elect the most complete replica as leader in "
+                + Names.count(repair.batch().elections().size(), "partition") + ", with unclean leader election turned off.";
+        String tried = " This edits Kafka's metadata log, and blocks the controllers. kraft-audit is not a tool of the Kafka "
+            + "project; the repair was drilled on Kafka " + DRILLED + ".";
+        if (untried) {
+            tried += " This log has records or a level that kraft-audit does not know, so its Kafka may elect leaders by other "
+                + "rules. To write the repair all the same, add " + ON_REQUEST + " to `kraft-audit plan`.";
+        }
+        return what + tried + saves;
+    }
+}
