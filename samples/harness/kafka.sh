@@ -13,6 +13,8 @@ jars() {
 with_logging() {
     local artifact folder=$root/target/logging-$1
     local artifacts=(org.apache.logging.log4j:log4j-{slf4j-impl,layout-template-json}:2.25.2)
+    # Kafka 4.0.0 does not bring Log4j itself along.
+    [[ $1 != 4.0.0 ]] || artifacts+=(org.apache.logging.log4j:log4j-{api,core}:2.25.2)
     [[ $1 != 3.* ]] || artifacts=(org.slf4j:slf4j-reload4j:1.7.36 ch.qos.reload4j:reload4j:1.2.25)
     [ -d "$folder" ] || for artifact in "${artifacts[@]}"; do
         mvn -B -q -f "$here/pom.xml" dependency:copy -Dartifact="$artifact" -DoutputDirectory="$folder" >&2

@@ -170,10 +170,14 @@ final class StandIns {
         }
     }
 
+    /** A busy controller lets a heartbeat expire in its queue, and a broker then sends it again. */
     private BrokerHeartbeatResponseData heartbeat(int broker, boolean fence, boolean shutDown) throws IOException {
-        BrokerHeartbeatResponseData answer = wire.ask(new BrokerHeartbeatRequestData().setBrokerId(broker)
-            .setBrokerEpoch(epochs.get(broker)).setCurrentMetadataOffset(CAUGHT_UP).setWantFence(fence).setWantShutDown(shutDown),
-            0, new BrokerHeartbeatResponseData());
+        BrokerHeartbeatRequestData request = new BrokerHeartbeatRequestData().setBrokerId(broker)
+            .setBrokerEpoch(epochs.get(broker)).setCurrentMetadataOffset(CAUGHT_UP).setWantFence(fence).setWantShutDown(shutDown);
+        BrokerHeartbeatResponseData answer = wire.ask(request, 0, new BrokerHeartbeatResponseData());
+        for (int again = 0; again < 30 && answer.errorCode() == Errors.REQUEST_TIMED_OUT.code(); again++) {
+            answer = wire.ask(request, 0, new BrokerHeartbeatResponseData());
+        }
         Errors.forCode(answer.errorCode()).maybeThrow();
         return answer;
     }
