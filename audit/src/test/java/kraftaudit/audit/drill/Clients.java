@@ -240,6 +240,7 @@ final class Clients implements AutoCloseable {
                     await(partition + " takes a new message", () -> {
                         ProducerRecord<String, String> record = next(partition);
                         producer.send(record).get();
+                        acknowledged.put(record.value(), partition);
                         return written.add(record.value());
                     });
                 }

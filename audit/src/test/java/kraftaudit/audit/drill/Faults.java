@@ -53,6 +53,14 @@ final class Faults {
         brokers = machines.layout().brokers();
     }
 
+    /** A process that the disaster kills before its first line would leave no trace in the text log. */
+    private void startAgain(int broker) throws Exception {
+        Path log = machines.folder(broker).resolve("logs/server.log");
+        long length = Files.size(log);
+        machines.start(broker);
+        Clients.await("broker " + broker + " writes to its log", () -> Files.size(log) > length);
+    }
+
     /** What was done, in order. */
     List<String> story() {
         return story;
@@ -111,7 +119,7 @@ final class Faults {
             case KILL -> {
                 machines.kill(List.of(broker));
                 awaitOutOfSync(broker, FIRST_ORDERS);
-                machines.start(broker);
+                startAgain(broker);
             }
             case PAUSE -> {
                 machines.signal(broker, "STOP");
