@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
 final class SchemaCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", completionCandidates = Candidates.Documents.class,
         description = "${COMPLETION-CANDIDATES}; captures is for audit --each, settings for audit of settings alone, outages "
-            + "for changes --outages, quorum for voters --table, manifest and recovery for the manifest.json of audit and recover")
+            + "for changes --outages, quorum for voters --table, manifest and recovery for the manifest.json "
+            + "of audit and recover")
     private String name;
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "help: -h on one screen, --help in full")
     private boolean help;

@@ -67,6 +67,10 @@ public final class Sources {
         if (!notGiven.isEmpty()) {
             missing.add(logsOf(notGiven.size()) + nodes.brief(notGiven));
         }
+        List<Integer> elsewhere = absent.stream().filter(id -> !notGiven.contains(id)).toList();
+        if (!elsewhere.isEmpty()) {
+            missing.add("this history on " + nodes.brief(elsewhere) + ", whose copied metadata differs");
+        }
         int present = voters.size() - absent.size();
         String examined = present == 0 ? logsOf(copied.size()) + (copied.isEmpty() ? "unknown nodes" : nodes.brief(copied))
             : logsOf(present) + share(present, voters.size(), "voter");
@@ -75,7 +79,8 @@ public final class Sources {
         Extent extent = coverage.isComplete() && !absent.isEmpty() ? Extent.PARTIAL : coverage.extent();
         return new Examined(clusterId, Source.METADATA_LOG, extent, copied,
             extent == Extent.NOT_EXAMINED ? "" : examined, String.join("; ", missing),
-            nodes.quorum().worksWithout(absent) || isNew ? "" : "the missing " + logsOf(absent.size()) + nodes.brief(absent));
+            nodes.quorum().worksWithout(absent) || isNew || notGiven.isEmpty() ? ""
+                : "the missing " + logsOf(notGiven.size()) + nodes.brief(notGiven));
     }
 
     private static String logsOf(int count) {
