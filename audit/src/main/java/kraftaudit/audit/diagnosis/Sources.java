@@ -63,11 +63,11 @@ public final class Sources {
         if (!coverage.holes().isEmpty()) {
             missing.add(CoverageWords.holes(coverage.holes()));
         }
-        List<Integer> notGiven = absent.stream().filter(id -> !Joint.inOtherHistories(analysis).contains(id)).toList();
+        List<Integer> elsewhere = absent.stream().filter(Joint.inOtherHistories(analysis)::contains).toList();
+        List<Integer> notGiven = absent.stream().filter(id -> !elsewhere.contains(id)).toList();
         if (!notGiven.isEmpty()) {
             missing.add(logsOf(notGiven.size()) + nodes.brief(notGiven));
         }
-        List<Integer> elsewhere = absent.stream().filter(id -> !notGiven.contains(id)).toList();
         if (!elsewhere.isEmpty()) {
             missing.add("this history on " + nodes.brief(elsewhere) + ", whose copied metadata differs");
         }
