@@ -168,10 +168,12 @@ final class Faults {
         powerLoss(machines.layout().nodes(), LostWrites.Kind.CUT_TAILS, false);
     }
 
-    /** Only one broker loses messages, so several are complete. */
+    /** Only the broker that led last loses messages, so several are complete. */
     private void fenceAll(int victim) throws Exception {
-        machines.kill(brokers);
         clients.stopWriting();
+        machines.kill(brokers.stream().filter(id -> id != victim).toList());
+        Thread.sleep(4000);
+        machines.kill(List.of(victim));
         Thread.sleep(10_000);
         machines.kill(machines.layout().nodes());
         for (Path disk : machines.disks(victim)) {

@@ -91,7 +91,12 @@ final class LostWrites {
     /** One partition has a second defect: its folder is gone, or its file of leader epochs is all zeros. */
     String secondDefect(String partition) throws IOException {
         Path epochs = directory.resolve(partition).resolve("leader-epoch-checkpoint");
-        if (random.nextBoolean()) {
+        int defect = random.nextInt(3);
+        if (defect == 0) {
+            Files.writeString(directory.resolve(".kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":-1}");
+            return "CLEAN_FILE_OF_NO_EPOCH";
+        }
+        if (defect == 1) {
             Files.write(epochs, new byte[(int) Files.size(epochs)]);
             return "ZEROED_EPOCHS";
         }
