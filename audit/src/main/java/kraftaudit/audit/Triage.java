@@ -17,10 +17,12 @@ import kraftaudit.audit.analysis.Urgency;
  * @param script    the shell script that the steps refer to; empty if none does
  * @param files     what that script needs beside it
  * @param effects   what the plan does to each cluster, by cluster id
+ * @param newVoters those of the recovery in which the plan for a cluster ends, if it leaves nothing to choose; by cluster id
  */
 @SuppressWarnings("exports")
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
-                     Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects) {
+                     Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects,
+                     Map<String, List<Integer>> newVoters) {
     /** Nothing was examined. */
     public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
@@ -31,6 +33,13 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         notes = List.copyOf(notes);
         files = List.copyOf(files);
         effects = Map.copyOf(effects);
+        newVoters = Map.copyOf(newVoters);
+    }
+
+    /** With a plan that ends in no recovery. */
+    public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
+        Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects) {
+        this(diagnoses, plan, examined, notes, script, files, effects, Map.of());
     }
 
     /** Without the effects of the plan. */

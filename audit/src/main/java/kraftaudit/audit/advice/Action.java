@@ -6,15 +6,17 @@ import java.util.stream.Stream;
 import kraftaudit.replay.crash.Step;
 
 /**
- * Something that a finding needs done. The planner merges equal actions, orders them by type, and drops those whose precondition
- * fails.
+ * Something that a finding needs done. The planner merges actions by type and purpose, orders them by type, and drops those
+ * whose precondition fails.
  *
  * @param nodes    where it is done; empty if it is about the cluster
  * @param text     whole sentences. The planner puts the nodes in front of them
  * @param commands single lines to type; see {@link #tool}
  * @param tasks    what the script does for it
+ * @param separate whether it is a precaution that has nothing to do with the headline
  */
-public record Action(Type type, List<Integer> nodes, String text, List<String> commands, List<Task> tasks) {
+public record Action(Type type, Purpose purpose, List<Integer> nodes, String text, List<String> commands, List<Task> tasks,
+    boolean separate) {
     /** Stands for the audited PATHs in a command. */
     public static final String COPIES = "COPIES";
     /** The name of this program in a command. */
@@ -32,6 +34,10 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
         nodes = nodes.stream().filter(node -> node >= 0).distinct().sorted().toList();
         commands = List.copyOf(commands);
         tasks = List.copyOf(tasks);
+    }
+
+    public Action(Type type, List<Integer> nodes, String text, List<String> commands, List<Task> tasks) {
+        this(type, type.isOneStep() ? Purpose.Simple.PLAIN : Purpose.Simple.OWN, nodes, text, commands, tasks, false);
     }
 
     /** What has to be true before an action makes sense. */
@@ -97,6 +103,11 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
             return precondition;
         }
 
+        /** Whether a plan has at most one step of this type. */
+        boolean isOneStep() {
+            return this == KEEP_DOWN || this == START || this == START_LAST || this == PLACE_RECOVERED_LOG;
+        }
+
         /** Whether the commands of such an action begin with lines for server.properties. */
         public boolean hasSettings() {
             return this == CHANGE_SETTING || this == RESTART_WITH_SETTING;
@@ -137,16 +148,39 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     }
 
     public static Action restart(List<Integer> nodes) {
-        return of(Type.RESTART, nodes, "");
+        return of(Type.RESTART, nodes, "").about(Purpose.Simple.PLAIN);
+    }
+
+    /** Turns to {@code recover}. */
+    public static Action recover(Purpose.Recovery recovery, String text) {
+        return of(Type.RECOVER_QUORUM, text).about(recovery).tool("recover", "--voters " + recovery.ids() + " --plan");
+    }
+
+    public Action about(Purpose other) {
+        return new Action(type, other, nodes, text, commands, tasks, separate);
+    }
+
+    public Action saying(String other) {
+        return new Action(type, purpose, nodes, other, commands, tasks, separate);
+    }
+
+    public Action separately() {
+        return new Action(type, purpose, nodes, text, commands, tasks, true);
+    }
+
+    /** Whether it neither runs a task nor starts a node. */
+    public boolean isOnlyWords() {
+        return tasks.isEmpty() && type.precondition() != Precondition.MAY_START;
     }
 
     public Action on(List<Integer> others) {
-        return new Action(type, others, text, commands, tasks);
+        return new Action(type, purpose, others, text, commands, tasks, separate);
     }
 
     /** With a command of Kafka or the system. Text from the capture must be quoted. */
     public Action run(String command) {
-        return new Action(type, nodes, text, Stream.concat(commands.stream(), Stream.of(command)).toList(), tasks);
+        return new Action(type, purpose, nodes, text, Stream.concat(commands.stream(), Stream.of(command)).toList(), tasks,
+            separate);
     }
 
     /** With a command of this program on the audited PATHs, such as {@code tool("recover", "--voters 1 --plan")}. */
@@ -155,7 +189,8 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     }
 
     public Action with(Task task) {
-        return new Action(type, nodes, text, commands, Stream.concat(tasks.stream(), Stream.of(task)).toList());
+        return new Action(type, purpose, nodes, text, commands, Stream.concat(tasks.stream(), Stream.of(task)).toList(),
+            separate);
     }
 
     /** What it does to the cluster, for the gate. */
@@ -168,12 +203,13 @@ public record Action(Type type, List<Integer> nodes, String text, List<String> c
     /** With the names that Kafka's tools have in Confluent's distributions. The script finds either by itself. */
     public Action forConfluent() {
         UnaryOperator<String> renamed = words -> words.replaceAll("(?<![\\w/.-])(kafka-[a-z-]+)\\.sh\\b", "$1");
-        return new Action(type, nodes, renamed.apply(text), commands.stream().map(renamed).toList(), tasks);
+        return new Action(type, purpose, nodes, renamed.apply(text), commands.stream().map(renamed).toList(), tasks, separate);
     }
 
-    /** This action and another with the same type and text, as one. */
+    /** This action and another of its type, as one with the words of this one. */
     public Action and(Action other) {
-        return new Action(type, union(nodes, other.nodes), text, union(commands, other.commands), union(tasks, other.tasks));
+        return new Action(type, purpose, union(nodes, other.nodes), text, union(commands, other.commands),
+            union(tasks, other.tasks), separate && other.separate);
     }
 
     private static <T> List<T> union(List<T> first, List<T> second) {

@@ -94,7 +94,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             .toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
-                triage.effects()));
+                triage.effects(), triage.newVoters()));
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

@@ -4,18 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
-import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.partitions.PlanSteps;
 import kraftaudit.audit.recover.PlanText;
 import kraftaudit.audit.recover.Planner;
@@ -25,7 +23,6 @@ import kraftaudit.audit.recover.RecoveryRefused;
 import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
-import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RepairSteps;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
@@ -98,15 +95,11 @@ final class PlanCommand extends CaptureCommand {
         if (report.clusters().size() != 1) {
             return Optional.empty();
         }
-        Analysis analysis = report.clusters().get(0).analysis();
-        List<Integer> voters = Nodes.of(analysis).quorum().voters();
-        List<String> asked = triage.plan().stream().filter(step -> step.action().equals(Action.Type.RECOVER_QUORUM.name()))
-            .flatMap(step -> step.commands().stream()).distinct().toList();
-        List<Integer> survivors = RepairActions.newVoters(analysis, voters);
-        if (survivors.isEmpty() || !asked.equals(RepairActions.recovery(analysis, voters, "").commands())) {
+        List<Integer> survivors = triage.newVoters().getOrDefault(report.clusters().get(0).clusterId(), List.of());
+        if (survivors.isEmpty()) {
             return Optional.empty();
         }
-        String ids = survivors.stream().map(String::valueOf).collect(Collectors.joining(","));
+        String ids = new Purpose.Recovery(survivors).ids();
         return Optional.of(new Request(WantedVoter.parse(ids), Optional.empty(), false, Request.USUAL_MARGIN,
             DateConverter.now(report.clusters().stream().map(ClusterReport::analysis).toList()), Request::randomId));
     }

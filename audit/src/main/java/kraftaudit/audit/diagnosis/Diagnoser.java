@@ -38,6 +38,7 @@ public final class Diagnoser {
     private final Map<String, List<Task>> tasks = new LinkedHashMap<>();
     private final Set<Attachment> files = new LinkedHashSet<>();
     private final Map<String, List<Step>> effects = new HashMap<>();
+    private final Map<String, List<Integer>> newVoters = new HashMap<>();
 
     private Diagnoser(AuditReport report) {
         this.report = report;
@@ -65,7 +66,7 @@ public final class Diagnoser {
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
-            List.copyOf(files), effects);
+            List.copyOf(files), effects, newVoters);
     }
 
     /** While messages can still be saved, the follow-up of an incident waits for the next audit. */
@@ -81,13 +82,7 @@ public final class Diagnoser {
     private static Action labelled(Action action, Group group, Group headline) {
         boolean isPrecaution = action.type() == Action.Type.FOLLOW_UP && !action.nodes().isEmpty() && !action.text().isEmpty()
             && !group.lead().urgency().isPressing();
-        boolean alsoForHeadline = headline.actions().stream()
-            .anyMatch(own -> own.type() == action.type() && own.text().equals(action.text()));
-        if (!isPrecaution || alsoForHeadline) {
-            return action;
-        }
-        String text = "Separately, " + Character.toLowerCase(action.text().charAt(0)) + action.text().substring(1);
-        return new Action(action.type(), action.nodes(), text, action.commands(), action.tasks());
+        return isPrecaution && group != headline ? action.separately() : action;
     }
 
     private void plan(ClusterReport cluster, boolean several, List<Action> actions) {
@@ -100,6 +95,7 @@ public final class Diagnoser {
                 Pods.of(analysis), Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList())));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
+        newVoters.put(cluster.clusterId(), plan.newVoters());
         steps.addAll(plan.steps());
         tasks.putAll(plan.tasks());
     }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
@@ -34,7 +35,7 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
 
     static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix, int firstNumber,
         StepWords.Commands commands) {
-        List<Action> actions = CheckedPlan.of(nodes, cluster, wanted);
+        List<Action> actions = Repeats.folded(CheckedPlan.of(nodes, cluster, wanted));
         StepWords words = new StepWords(nodes, actions, firstNumber, commands);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());
     }
@@ -44,6 +45,13 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
         return actions.stream().filter(action -> action.type().holdsBack())
             .flatMap(action -> (action.nodes().isEmpty() ? nodes.all() : action.nodes()).stream())
             .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The voters of the recovery in which the plan ends. Empty without one, and if the operator has to choose. */
+    List<Integer> newVoters() {
+        List<Purpose> asked = actions.stream().filter(action -> action.type() == Action.Type.RECOVER_QUORUM).map(Action::purpose)
+            .toList();
+        return asked.size() == 1 && asked.get(0) instanceof Purpose.Recovery recovery ? recovery.voters() : List.of();
     }
 
     /** What the script does, by the number of the step. */

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.crash.Liveness;
@@ -42,13 +43,16 @@ final class Planner {
     }
 
     /**
-     * A voter with an older disk can help to elect a leader that lacks committed records, so it starts once there is one. A plan
-     * that already has an order of starts keeps it. After a repair, only a controller that has it can win.
+     * A voter with an older disk can help to elect a leader that lacks committed records, and one without its last vote can vote
+     * twice. So it starts once there is a leader. A plan that already has an order of starts keeps it. After a repair, only a
+     * controller that has it can win.
      */
     private static List<Action> forgetfulLast(QuorumAtEnd quorum, List<Action> plan) {
         List<Integer> started = plan.stream().filter(action -> action.type() == Type.START)
             .flatMap(action -> action.nodes().stream()).toList();
-        List<Integer> forgetful = quorum.forgetful().stream().filter(started::contains).toList();
+        Stream<Integer> withoutVote = plan.stream().filter(action -> action.purpose() == Purpose.Simple.QUORUM_STATE)
+            .flatMap(action -> action.nodes().stream()).filter(quorum.voters()::contains);
+        List<Integer> forgetful = Stream.concat(quorum.forgetful().stream(), withoutVote).filter(started::contains).toList();
         boolean ordered = plan.stream().anyMatch(action -> action.type() == Type.WAIT || action.type() == Type.START_LAST
             || action.type() == Type.REPAIR_METADATA);
         List<Integer> absent = quorum.down().stream().filter(id -> forgetful.contains(id) || !started.contains(id)).toList();
@@ -67,10 +71,8 @@ final class Planner {
     }
 
     private List<Action> plan() {
-        Map<Action, List<Action>> alike = Stream.concat(actions.stream(), Stream.of(Action.start(impliedStarts())))
-            .flatMap(action -> possible(action).stream())
-            .collect(Collectors.groupingBy(Planner::instruction, LinkedHashMap::new, Collectors.toList()));
-        List<Action> plan = new ArrayList<>(alike.values().stream().map(Planner::merge).toList());
+        List<Action> plan = new ArrayList<>(merged(Stream.concat(actions.stream(), Stream.of(Action.start(impliedStarts())))
+            .flatMap(action -> possible(action).stream()).toList()));
         Optional<Action> verification = verification(plan);
         plan.removeIf(action -> action.type() == Type.VERIFY);
         verification.ifPresent(plan::add);
@@ -129,21 +131,22 @@ final class Planner {
             List.of(), checks));
     }
 
-    /**
-     * An action without what differs from node to node. The planner itself words the steps that keep nodes down and start them,
-     * so there is only one of each.
-     */
-    private static Action instruction(Action action) {
-        boolean single = action.type() == Type.KEEP_DOWN || action.type() == Type.START || action.type() == Type.START_LAST;
-        List<String> settings = action.type().hasSettings() ? action.commands() : List.of();
-        return new Action(action.type(), List.of(), single ? "" : action.text(), settings, List.of());
+    /** Several findings can ask for the very same task, which is done once. */
+    private static List<Action> merged(List<Action> actions) {
+        Map<Object, List<Action>> alike = new LinkedHashMap<>();
+        for (Action action : actions) {
+            Object own = action.tasks().isEmpty() ? alike.size() : action.tasks();
+            Object purpose = action.purpose() == Purpose.Simple.OWN ? own : action.purpose();
+            alike.computeIfAbsent(List.of(action.type(), purpose), any -> new ArrayList<>()).add(action);
+        }
+        return alike.values().stream().map(Planner::merge).toList();
     }
 
     private static Action merge(List<Action> alike) {
         Action all = alike.stream().reduce(Action::and).orElseThrow();
         String text = alike.stream().map(Action::text).filter(words -> !words.isEmpty()).distinct()
             .collect(Collectors.joining(" "));
-        return new Action(all.type(), all.nodes(), text, all.commands(), all.tasks());
+        return all.saying(text);
     }
 
     /** Nodes that were kept down start again, and with them the voters that they need and what a shutdown left down. */
@@ -164,21 +167,11 @@ final class Planner {
     /** The action with only the nodes for which it makes sense; empty if there are none. */
     private Optional<Action> possible(Action action) {
         return switch (action.type().precondition()) {
-            case NONE -> action.type() == Type.KEEP_DOWN ? only(action, node -> !held.contains(node)) : withoutRepeats(action);
+            case NONE -> action.type() == Type.KEEP_DOWN ? only(action, node -> !held.contains(node)) : Optional.of(action);
             case MAY_START -> only(action, node -> mayStart(action, node));
             case QUORUM_LEADER -> Optional.of(action).filter(any -> quorumWorks && (action.type() != Type.WAIT
                 || Stream.concat(nodesOf(Type.START), nodesOf(Type.KEEP_DOWN)).noneMatch(held::contains)));
         };
-    }
-
-    /** What is checked on a node before the start need not be followed up afterwards. */
-    private Optional<Action> withoutRepeats(Action action) {
-        if (action.type() != Type.FOLLOW_UP || action.nodes().isEmpty()) {
-            return Optional.of(action);
-        }
-        Action check = instruction(Action.of(Type.CHECK, action.text()));
-        return only(action, node -> actions.stream()
-            .noneMatch(other -> other.type() == Type.CHECK && other.nodes().contains(node) && instruction(other).equals(check)));
     }
 
     private boolean mayStart(Action action, int node) {

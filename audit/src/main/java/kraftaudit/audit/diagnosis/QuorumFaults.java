@@ -8,6 +8,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.words.Names;
@@ -98,8 +99,8 @@ final class QuorumFaults {
                     + "several logs.", scene.compare(Type.FOLLOW_UP), scene.dump());
             case "E04" -> new Fault("The quorum-state file of " + scene.nodeName() + " is older than its log, so the node may "
                 + "have forgotten a vote.", "The file was restored from a backup, or was missing when the node last started.",
-                Action.of(Type.FOLLOW_UP, scene.node(), "Start the node only while the other voters have a leader, so that it "
-                    + "does not vote twice."));
+                Action.of(Type.CHECK, scene.node(), "Look for a newer quorum-state file. Without it, the node can vote twice in "
+                    + "one election.").about(Purpose.Simple.QUORUM_STATE));
             case "E05" -> new Fault("The leader-epoch-checkpoint file of " + scene.nodeName()
                 + " disagrees with its metadata log.",
                 "One of the two was restored or edited, or the log was truncated while it was copied. A second Kafka process on "
@@ -120,8 +121,9 @@ final class QuorumFaults {
                 scene.onConcerned(Type.STOP, "Stop Kafka now, before the other voters come back."), scene.holdAll(),
                 Action.of(Type.CHECK, scene.voters(), "Copy the log directory and repeat the audit, to see whether the other "
                     + "voters have elected a leader of their own."),
-                Action.of(Type.FOLLOW_UP, "If there is no second leader, start the other voters first, and then "
-                    + scene.concernedName() + ", one at a time. Restart each controller once more after it has caught up."))
+                Action.of(Type.FOLLOW_UP, "If there is no second leader, plan a recovery. It gives all voters the same log and "
+                    + "the same list of voters.").tool("recover", "--voters " + new Purpose.Recovery(scene.voters()).ids()
+                    + " --plan"))
                 .as(Urgency.ACT_NOW);
             default -> ofVoters(scene);
         };

@@ -139,7 +139,11 @@ final class StepWords {
     }
 
     private static String on(String who, Action action) {
-        return who.isEmpty() ? action.text() : "On " + who + ": " + action.text();
+        String text = action.text();
+        if (action.separate()) {
+            text = "Separately, " + Character.toLowerCase(text.charAt(0)) + text.substring(1);
+        }
+        return who.isEmpty() ? text : "On " + who + ": " + text;
     }
 
     private String untilStart(Action keepDown) {

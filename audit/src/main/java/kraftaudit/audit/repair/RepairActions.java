@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
@@ -157,14 +158,9 @@ public final class RepairActions {
     }
 
     /** Every voter that still has a disk gets the recovered log, so that no node has to change its role. */
-    public static List<Integer> newVoters(Analysis analysis, List<Integer> voters) {
-        return voters.stream().filter(id -> analysis.nodes().stream().anyMatch(copy -> copy.id() == id)).toList();
-    }
-
-    /** The recovery that needs no choice between histories. */
     public static Action recovery(Analysis analysis, List<Integer> voters, String text) {
-        String ids = newVoters(analysis, voters).stream().map(String::valueOf).collect(Collectors.joining(","));
-        return Action.of(Type.RECOVER_QUORUM, text).tool("recover", "--voters " + (ids.isEmpty() ? "IDS" : ids) + " --plan");
+        return Action.recover(new Purpose.Recovery(voters.stream()
+            .filter(id -> analysis.nodes().stream().anyMatch(copy -> copy.id() == id)).toList()), text);
     }
 
     private void askForLogs(List<Integer> brokers) {

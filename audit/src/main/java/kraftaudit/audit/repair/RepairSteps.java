@@ -18,7 +18,7 @@ import kraftaudit.replay.crash.Step;
 public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     /** The option without which no repair is written for an unknown Kafka. */
     public static final String ON_REQUEST = "--untried-release";
-    private static final String DRILLED = "3.6, 3.9 and 4.4";
+    private static final String DRILLED = "3.6, 3.9, 4.0, 4.1 and 4.4";
 
     /** The calls of the repair program. Each has its arguments, its node and its effect for the gate. */
     public interface Calls {

@@ -13,6 +13,7 @@ import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -252,9 +253,12 @@ final class IncidentAssessments {
             .map(episode -> episode.trigger().node()).toList();
         add(actions, Type.CHECK, withoutDirectory, "Repair the failed log directory without deleting its data. If you move it, "
             + "update log.dirs.");
-        add(actions, Type.RESTART, withoutDirectory.stream()
-            .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList(),
-            "Restart Kafka, so that it uses that log directory again.");
+        List<Integer> toRestart = withoutDirectory.stream()
+            .filter(node -> !needed.contains(node) && !analysis.replicas().liveness(node).isKnownDown()).toList();
+        if (!toRestart.isEmpty()) {
+            actions.add(Action.of(Type.RESTART, toRestart, "Restart Kafka, so that it uses that log directory again.")
+                .about(Purpose.Simple.FAILED_DIRECTORY));
+        }
         List<Integer> behind = laggards().filter(node -> !needed.contains(node) && !withoutDirectory.contains(node)).toList();
         add(actions, Type.FOLLOW_UP, behind, "Find out why replication is behind. Look for ReplicaFetcher errors in "
             + "server.log, for an advertised address that does not work, and for a replication throttle.");

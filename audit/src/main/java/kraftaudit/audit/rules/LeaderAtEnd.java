@@ -145,9 +145,10 @@ final class LeaderAtEnd {
                 + "their addresses and credentials work. Each leader was lost again within seconds.")
             .because(IncidentWords.sentence(epochs(quorum)))
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look for delays in the network between the controllers, "
-                + "and for slow disks or overloaded machines. If the delay has to stay, raise "
+                + "and for slow disks or overloaded machines. Do not format a controller."))
+            .needs(Action.of(Action.Type.CHANGE_SETTING, quorum.campaigning(), "If the delay has to stay, raise "
                 + "controller.quorum.fetch.timeout.ms, controller.quorum.election.timeout.ms and "
-                + "controller.quorum.request.timeout.ms, and restart. Do not format a controller."));
+                + "controller.quorum.request.timeout.ms."));
     }
 
     private static Assessment failing(ClusterInput input, Nodes nodes) {

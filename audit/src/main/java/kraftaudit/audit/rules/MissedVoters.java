@@ -8,6 +8,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.copy.Cause;
@@ -55,6 +56,6 @@ final class MissedVoters {
             + " once it has caught up, or a missed voter change can split the quorum.").about(node)
             .because("A running process that truncates its log does not read those offsets again, and a voters record is there.")
             .needs(Action.of(Action.Type.RESTART, node, "Let it catch up, then restart it once before the next election. That is "
-                + "not needed if it was restarted after it was copied."));
+                + "not needed if it was restarted after it was copied.").about(Purpose.Simple.MISSED_VOTERS));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.disk.Disks;
 import kraftaudit.audit.replicas.BrokerCopy;
@@ -52,7 +53,8 @@ final class DirectoryChecks {
         names.forEach(commands::moveOut);
         return Optional.of(Problem.of("N04", Effect.REFUSES, node, Problem.some(names.stream()
             .map(name -> disk.label() + "/" + name)) + Names.verb(names.size(), "is", "are") + " not named like a partition",
-            commands.repair("Move every folder that is not a partition out of the log directory")));
+            commands.repair("Move every folder that is not a partition out of the log directory")
+                .about(Purpose.Simple.MISNAMED_FOLDERS)));
     }
 
     /** A controller does not mind other folders, and neither does a broker in a directory that only has its metadata log. */

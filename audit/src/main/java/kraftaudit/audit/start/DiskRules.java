@@ -67,8 +67,8 @@ final class DiskRules {
         Assessment assessment;
         if (largest.obstacle().why() == Why.CLEANER_DISABLED) {
             what = "broker " + largest.broker() + " never compacts or deletes " + kept + ", because log.cleaner.enable is false";
-            assessment = Assessment.of(Urgency.AT_RISK, Why.CLEANER_DISABLED, "").needs(Action.of(Action.Type.FOLLOW_UP,
-                List.of(largest.broker()), "Unless that is intended, remove log.cleaner.enable from its settings and restart it. "
+            assessment = Assessment.of(Urgency.AT_RISK, Why.CLEANER_DISABLED, "").needs(Action.of(Action.Type.CHANGE_SETTING,
+                List.of(largest.broker()), "Unless that is intended, remove log.cleaner.enable from its settings. "
                 + "Kafka then deletes the older values of each key in compacted topics."));
         } else {
             what = "a timestamp in the future " + (largest.certain() ? "blocks" : "may block") + " the "

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.replicas.Why;
@@ -54,7 +55,7 @@ final class FolderChecks {
                 + Names.verb(misnamed.size(), "is", "are") + " not named like a partition",
                 DiskCommands.forEach(Action.Type.REPAIR_FILES, node, misnamed,
                     "Move every folder that is not a partition out of the log directory",
-                    (commands, one) -> commands.moveOut(one.folderName()))));
+                    (commands, one) -> commands.moveOut(one.folderName())).about(Purpose.Simple.MISNAMED_FOLDERS)));
         }
         List<Replica> worse = rows.where(one -> one.why() == Why.TWICE && one != better(one));
         if (!worse.isEmpty()) {
@@ -68,7 +69,7 @@ final class FolderChecks {
                         } else {
                             commands.moveIndexesOut(one.folderName());
                         }
-                    })));
+                    }).about(Purpose.Simple.DOUBLE_FOLDERS)));
         }
     }
 
@@ -88,7 +89,8 @@ final class FolderChecks {
             } else if (file.value().isEmpty() && name.equals(OffsetCheckpoints.OF_CLEANER)) {
                 found.add(Problem.of("N08", Effect.AT_RISK, node, "Kafka cannot parse " + file.file().name()
                     + DirectoryChecks.markNote(DirectoryFiles.hasByteOrderMark(file.file())) + ", and gives up "
-                    + "the directory when the cleaner runs", new DiskCommands(node, disk).moveOut(name).repair("Move it away")));
+                    + "the directory when the cleaner runs", new DiskCommands(node, disk).moveOut(name).repair("Move it away")
+                        .about(Purpose.Simple.CLEANER_CHECKPOINT)));
             } else if (file.value().isEmpty()) {
                 files.add(name + DirectoryChecks.markNote(DirectoryFiles.hasByteOrderMark(file.file())));
                 commands.moveOut(name);
@@ -112,7 +114,8 @@ final class FolderChecks {
                 .count() == 1;
             found.add(Problem.of("N04", vital ? Effect.REFUSES : Effect.BROKEN, node, "Kafka cannot parse "
                 + Problem.some(files.stream()) + ", and takes " + disk.label() + " offline",
-                commands.repair("Move the damaged files away, so that they are written again")));
+                commands.repair("Move the damaged files away, so that they are written again")
+                    .about(Purpose.Simple.OFFSET_CHECKPOINTS)));
         }
     }
 
@@ -133,7 +136,8 @@ final class FolderChecks {
                         + flaw.position(), new DiskCommands(node, replica.disk().orElseThrow()).copyOut(replica.folderName())
                             .moveIndexesOut(replica.folderName())
                             .repair("If the node has the damage too, let another replica lead "
-                                + "if there is one. Then keep a copy, and make Kafka cut the log at the damage")));
+                                + "if there is one. Then keep a copy, and make Kafka cut the log at the damage")
+                            .about(Purpose.Simple.DAMAGED_SEGMENTS)));
                 }
             }
         }

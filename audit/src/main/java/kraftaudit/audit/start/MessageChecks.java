@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
@@ -209,7 +210,7 @@ final class MessageChecks {
             "retention would delete the last segment of " + BrokerRows.names(expiring) + " early, because its time index ends in "
                 + "zeros", DiskCommands.forEach(Type.REPAIR_FILES, node, expiring,
                 "Move the indexes away, so that Kafka builds them again",
-                    (commands, one) -> commands.moveIndexesOut(one.folderName())));
+                    (commands, one) -> commands.moveIndexesOut(one.folderName())).about(Purpose.Simple.STALE_INDEXES));
     }
 
     /** The move between two directories was not finished, and Kafka takes the new folder without comparing the two. */
@@ -225,7 +226,8 @@ final class MessageChecks {
                 + "current one", DiskCommands.forEach(Type.REPAIR_FILES, node, shorter, "Move the *-future folder away, so that "
                     + "Kafka keeps the current one. The move between the directories can be repeated later",
                     (commands, future) -> commands.moveOut(future.folderName())
-                        .serving(rows.outlook(future).served(node.id()).flatMap(this::log), future.partition())));
+                        .serving(rows.outlook(future).served(node.id()).flatMap(this::log), future.partition()))
+                    .about(Purpose.Simple.FUTURE_FOLDERS));
         }
     }
 
@@ -285,6 +287,6 @@ final class MessageChecks {
         add("N06", Effect.ENDANGERS, empty, "it would lead " + BrokerRows.names(empty) + " with an empty folder, because the "
             + "log directory with the only replica in sync is missing", DiskCommands.forEach(Type.REPAIR_FILES, node, empty,
             "Put the missing directory back into log.dirs, and move the empty folder away",
-            (to, one) -> to.moveEmptyOut(one.folderName())));
+            (to, one) -> to.moveEmptyOut(one.folderName())).about(Purpose.Simple.EMPTY_FOLDERS));
     }
 }

@@ -17,6 +17,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.quote.Quote;
@@ -214,7 +215,7 @@ final class QuorumChecks {
         if (copy.scan().quorumState().filter(file -> file.value().isEmpty() && !file.notRead()).isPresent()) {
             found.add(Problem.of("I02", Effect.REFUSES, node, "Kafka cannot read its quorum-state",
                 new DiskCommands(node, disk).moveOut(FileNames.METADATA_FOLDER + "/quorum-state").repair("Move the file away. It "
-                    + "holds a voter's last vote, so start a voter only while the other voters, if any, have a leader")));
+                    + "holds a voter's last vote").about(Purpose.Simple.QUORUM_STATE)));
         }
         List<CapturedFile> stuck = copy.scan().directory().all(FileKind.CHECKPOINT_DELETED).stream()
             .filter(file -> isOnWindows(node) && isReadOnly(file.path())).toList();

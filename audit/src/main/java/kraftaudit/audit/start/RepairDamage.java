@@ -9,6 +9,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
@@ -98,10 +99,11 @@ final class RepairDamage {
             .write(EPOCHS, Stream.concat(Stream.of("0", Integer.toString(starts.size())), starts.stream()).toList()).task()
             .causing(List.of(new Step.RestoreEpochs(node.id())));
         if (nodes.liveness(node.id()).mayBeDown()) {
-            return Action.of(Type.REPAIR_FILES, List.of(node.id()), "Give the controller its leader epochs back.").with(task);
+            return Action.of(Type.REPAIR_FILES, List.of(node.id()), "Give the controller its leader epochs back.").with(task)
+                .about(Purpose.Simple.LEADER_EPOCHS);
         }
         return Action.of(Type.REPAIR_IN_TURN, List.of(node.id()), "Give the controller its leader epochs back, one node at a "
-            + "time: stop Kafka, run the command, and start Kafka again.").with(task);
+            + "time: stop Kafka, run the command, and start Kafka again.").with(task).about(Purpose.Simple.LEADER_EPOCHS);
     }
 
     private Problem atRisk(BrokerCopy node, List<BrokerCopy> all) {

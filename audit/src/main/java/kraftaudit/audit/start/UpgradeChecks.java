@@ -301,7 +301,7 @@ public final class UpgradeChecks {
 
     private Action unregister(int broker) {
         return Action.of(Type.ADMINISTER, "Broker " + broker + " has no replicas. If it is gone for good, unregister it "
-            + "(kafka-cluster.sh unregister --id " + broker + "); otherwise start it on the new release.")
+            + "(kafka-cluster.sh unregister --id " + broker + "); otherwise it has to register on the new release first.")
             .with(ClusterCommands.unregister(analysis.cluster().clusterIds().stream().findFirst().orElse(""), broker));
     }
 

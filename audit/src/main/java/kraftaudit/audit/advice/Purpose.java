@@ -1,0 +1,44 @@
+package kraftaudit.audit.advice;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What an action does, beyond its type. Actions with the same type and purpose are one step on all their nodes. */
+public sealed interface Purpose {
+
+    /** The purposes that have no arguments. */
+    enum Simple implements Purpose {
+        /** The action is about something of its own, and is merged with no other. */
+        OWN,
+        /** The type says everything, as it does for a start. */
+        PLAIN,
+        MISNAMED_FOLDERS,
+        DOUBLE_FOLDERS,
+        FUTURE_FOLDERS,
+        EMPTY_FOLDERS,
+        DAMAGED_SEGMENTS,
+        STALE_INDEXES,
+        CLEANER_CHECKPOINT,
+        OFFSET_CHECKPOINTS,
+        QUORUM_STATE,
+        LEADER_EPOCHS,
+        FAILED_DIRECTORY,
+        MISSED_VOTERS
+    }
+
+    /**
+     * A recovery that needs no choice between histories.
+     *
+     * @param voters empty if the operator has to name them
+     */
+    record Recovery(List<Integer> voters) implements Purpose {
+        public Recovery {
+            voters = List.copyOf(voters);
+        }
+
+        /** The value of {@code --voters}. */
+        public String ids() {
+            return voters.isEmpty() ? "IDS" : voters.stream().map(String::valueOf).collect(Collectors.joining(","));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package kraftaudit.audit.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.advice.Task;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.QuorumAtEnd;
+import org.junit.jupiter.api.Test;
+
+class PlannerTest {
+    private static final List<Integer> ALL = List.of(1, 2, 3);
+    private static final Nodes STOPPED = new Nodes(QuorumAtEnd.of(ALL.stream()
+        .map(id -> new QuorumAtEnd.Voter(id, Liveness.STOPPED_CLEANLY, false, false, false)).toList(), List.of(), List.of(), 1),
+        ALL, ALL, ALL.stream().collect(Collectors.toMap(id -> id, id -> Liveness.STOPPED_CLEANLY)), List.of(), ALL, ALL,
+        List.of());
+
+    private static Action repair(int node, String text) {
+        return Action.of(Type.REPAIR_FILES, List.of(node), text).with(new Task(List.of("edit " + node)));
+    }
+
+    private static List<List<Integer>> nodesOf(Type type, Action... actions) {
+        return Repeats.folded(Planner.ordered(STOPPED, List.of(actions))).stream().filter(action -> action.type() == type)
+            .map(Action::nodes).toList();
+    }
+
+    @Test
+    void changesAreMergedByPurposeWhateverTheirWords() {
+        assertEquals(List.of(List.of(1), List.of(2)), nodesOf(Type.REPAIR_FILES, repair(1, "Same."), repair(2, "Same.")));
+        assertEquals(List.of(List.of(1, 2)), nodesOf(Type.REPAIR_FILES, repair(1, "One.").about(Purpose.Simple.STALE_INDEXES),
+            repair(2, "Other.").about(Purpose.Simple.STALE_INDEXES)));
+    }
+
+    @Test
+    void taskThatTwoFindingsAskForIsDoneOnce() {
+        assertEquals(List.of(List.of(1)), nodesOf(Type.REPAIR_FILES, repair(1, "One."), repair(1, "Other.")));
+    }
+
+    @Test
+    void voterThatHasLostItsVoteStartsAfterTheElection() {
+        Action lost = repair(2, "Move it.").about(Purpose.Simple.QUORUM_STATE);
+        assertEquals(List.of(List.of(1, 3)), nodesOf(Type.START, lost, Action.start(ALL)));
+        assertEquals(List.of(List.of(2)), nodesOf(Type.START_LAST, lost, Action.start(ALL)));
+    }
+
+    @Test
+    void votersThatTheElectionNeedsDoNotWaitForIt() {
+        Action lost = Action.of(Type.CHECK, List.of(2, 3), "Look for it.").about(Purpose.Simple.QUORUM_STATE);
+        assertEquals(List.of(ALL), nodesOf(Type.START, lost, Action.start(ALL)));
+    }
+}
