@@ -345,7 +345,8 @@ final class Raft {
             long[] local = endOffsetFor(node, (int) diverging[0]);
             end = local[0] == diverging[0] ? Math.min(local[1], diverging[1]) : local[1];
         }
-        if (end < node.highWatermark) {
+        // KafkaRaftLog.truncateTo refuses this. The log's own high watermark is never below its start, even after a restart.
+        if (end < Math.max(node.highWatermark, node.log.start)) {
             cluster.truth.breaks(cluster.step + ": " + node + " would truncate to " + end);
             return;
         }

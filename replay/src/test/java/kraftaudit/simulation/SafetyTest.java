@@ -28,6 +28,14 @@ class SafetyTest {
         }
     }
 
+    /** A single static voter returns with an empty disk, and asks a restarted node to truncate to 0. */
+    @Test
+    void aFollowerDoesNotTruncateBelowItsLogStart() {
+        Simulation history = new Simulation(290736, true, true);
+        history.run();
+        assertEquals(history.cluster.world.steps(), history.cluster.step);
+    }
+
     @Test
     void oneSeedIsOneHistory() {
         Simulation first = new Simulation(51, true);

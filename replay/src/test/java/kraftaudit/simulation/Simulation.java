@@ -47,8 +47,12 @@ final class Simulation {
     }
 
     void run() {
-        while (cluster.step < cluster.world.steps() && (cluster.truth.broken().isEmpty() || cluster.isSplit())) {
-            step();
+        try {
+            while (cluster.step < cluster.world.steps() && (cluster.truth.broken().isEmpty() || cluster.isSplit())) {
+                step();
+            }
+        } catch (RuntimeException failed) {
+            throw new IllegalStateException("seed " + seed + " failed at step " + cluster.step, failed);
         }
         // Far apart, so that retention can have left a gap between them.
         List<Copies> single = captures.stream().filter(capture -> capture.times.isEmpty()).toList();
