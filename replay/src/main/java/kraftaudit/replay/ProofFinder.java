@@ -23,7 +23,13 @@ final class ProofFinder {
             proofs.addAll(FileProofs.logStart(copy, copies));
             proofs.addAll(FileProofs.cutEpoch(copy, copies));
         }
-        branches.forEach(branch -> proofs.addAll(LogProofs.of(branch)));
+        for (BranchRecords branch : branches) {
+            // A change that follows a record which never had its majority was not waiting for it.
+            Quorum quorum = new Quorum(branch, copies, StaticVoterFinder.of(branch, options));
+            LogProofs.of(branch).stream()
+                .filter(proof -> proof.isFirm() || !options.stopped() || !quorum.lacksMajority(proof.endOffset() - 1))
+                .forEach(proofs::add);
+        }
         proofs.addAll(BrokerProofs.of(branches, List.copyOf(proofs)));
         // A stale leader can have given a broker the same epoch number as its successor.
         ProofReach.leaveOutContradicted(proofs, Set.of(ProofKind.BROKER_EVENT));

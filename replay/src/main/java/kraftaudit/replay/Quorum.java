@@ -8,6 +8,8 @@ import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -59,6 +61,25 @@ final class Quorum {
     /** The offset at which a copy certainly leaves this branch; {@link Long#MAX_VALUE} if nothing shows that it does. */
     long leaves(CopyHistory copy) {
         return branch.has(copy) ? Long.MAX_VALUE : copy.held().divergence(branch.held()).orElse(Long.MAX_VALUE);
+    }
+
+    /** Whether so many voters of a voters record are known to be without it that the others are no majority. */
+    boolean lacksMajority(long offset) {
+        return branch.state().voters().at(offset).value()
+            .filter(set -> set.voters().stream().filter(voter -> !lacks(voter, offset)).count() < set.majority()).isPresent();
+    }
+
+    private boolean lacks(Voter voter, long offset) {
+        List<CopyHistory> own = copiesOf(voter);
+        return !own.isEmpty() && own.stream().allMatch(copy -> isComplete(copy)
+            && Math.min(copy.held().endOffset(), leaves(copy)) <= offset);
+    }
+
+    /** A log that was not copied or read to its end can hold records that the others lack. */
+    boolean isComplete(CopyHistory copy) {
+        HeldOffsets held = copy.held();
+        boolean broken = held.firstBreak().orElse(held.endOffset()) < held.endOffset();
+        return copy.scan().readWholeLog() && !broken && !MissingRecords.of(copy, copies).atEnd();
     }
 
     VoterSet fixedSet() {

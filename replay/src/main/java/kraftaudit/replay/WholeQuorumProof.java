@@ -9,8 +9,6 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.HeldOffsets;
-import kraftaudit.replay.copy.MissingRecords;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterSet;
 
@@ -78,12 +76,7 @@ final class WholeQuorumProof {
                 }
             }
         }
-        return Optional.of(electors).filter(all -> !all.isEmpty() && all.stream().allMatch(e -> isComplete(e.copy())));
-    }
-
-    /** A log that was not copied or read to its end can hold records that the others lack. */
-    private boolean isComplete(CopyHistory copy) {
-        return copy.scan().readWholeLog() && !broken(copy.held()) && !MissingRecords.of(copy, quorum.copies()).atEnd();
+        return Optional.of(electors).filter(all -> !all.isEmpty() && all.stream().allMatch(e -> quorum.isComplete(e.copy())));
     }
 
     /**
@@ -121,11 +114,6 @@ final class WholeQuorumProof {
             }
         }
         return sets;
-    }
-
-    /** Whether a restart would drop more than an unfinished tail. */
-    private static boolean broken(HeldOffsets held) {
-        return held.firstBreak().orElse(held.endOffset()) < held.endOffset();
     }
 
     private static Place lastSegment(CopyHistory copy) {
