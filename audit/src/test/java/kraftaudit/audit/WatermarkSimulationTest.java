@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,6 +65,26 @@ class WatermarkSimulationTest {
             answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
     }
 
+    /** The change at 27 followed before the one at 26 was committed. Two of four voters were stopped without either. */
+    @Test
+    void stoppedCopiesThatShowAQueuedChangeTakeItsProofAway() {
+        SimulatedCapture.eachWithResizing(3307, 1, (capture, cluster) -> {
+            check(capture, cluster, UnaryOperator.identity());
+            assertEquals(Status.UNPROVEN, Watermarks.at(cluster, 27).get(0).reached());
+        });
+        assertEquals(1, counts.get("captures"));
+        assertEquals(List.of(), faults);
+    }
+
+    /** The same in copies of running nodes, which can have been taken before the record arrived. */
+    @Test
+    void aQueuedChangeWithoutATraceIsNamedAsAnAssumption() {
+        List<Assumption> named = new ArrayList<>();
+        SimulatedCapture.eachWithResizing(835, 1,
+            (capture, cluster) -> named.addAll(Watermarks.at(cluster, 26).get(0).assumptions(26)));
+        assertEquals(List.of(Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS), named);
+    }
+
     private void assertIsCaught(UnaryOperator<VoterAnswer> mistake) {
         for (long seed = 1; seed <= 300 && faults.isEmpty(); seed++) {
             SimulatedCapture.eachWithResizing(seed, 1, (capture, cluster) -> check(capture, cluster, mistake));
@@ -81,13 +101,13 @@ class WatermarkSimulationTest {
         List<String> wrong = new ArrayList<>();
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
-            NavigableMap<Long, VoterAnswer> rows = watermarks.answers();
-            for (long h = branch.forkOffset().orElse(0) + 1; h <= watermarks.last(); h++) {
-                VoterAnswer answer = rows.floorEntry(h).getValue();
-                if (!watermarks.at(h).equals(Optional.of(answer))) {
+            NavigableSet<Long> borders = watermarks.borders();
+            for (long h = branch.forkOffset().orElse(0) + 1; h <= watermarks.end(); h++) {
+                if (!watermarks.at(h).equals(watermarks.at(borders.floor(h)))) {
                     wrong.add("the row of " + h + " is not the answer for it");
                 }
-                Asked asked = new Asked(capture, cluster, h, mistake.apply(answer));
+                VoterAnswer answer = mistake.apply(watermarks.evenIfLost(h).orElseThrow());
+                Asked asked = new Asked(capture, cluster, h, answer, watermarks.at(h).isEmpty() ? Status.LOST : answer.below());
                 Stream.of(voters(asked), reach(asked), leader(asked)).flatMap(Optional::stream).forEach(fault ->
                     fault.excuse().ifPresentOrElse(excuses::add, () -> wrong.add(fault.what() + " at " + asked.highWatermark())));
             }
@@ -96,7 +116,8 @@ class WatermarkSimulationTest {
         wrong.stream().findFirst().ifPresent(first -> faults.add(first + ": " + capture + "\n"));
     }
 
-    private record Asked(SimulatedCapture capture, CaptureHistory cluster, long highWatermark, VoterAnswer answer) {
+    /** @param below LOST if the number is said not to have been a high watermark */
+    private record Asked(SimulatedCapture capture, CaptureHistory cluster, long highWatermark, VoterAnswer answer, Status below) {
         /** Of the record below the high watermark; -1 if no copy holds it. */
         int epoch() {
             return answer.branch().held().epochAt(highWatermark - 1).orElse(-1);
@@ -133,13 +154,13 @@ class WatermarkSimulationTest {
         VoterAnswer answer = asked.answer();
         SimulatedCapture capture = asked.capture();
         long offset = asked.highWatermark() - 1;
-        count("answers " + (answer.isOnlyDurable() ? "only durable" : answer.reached()));
+        count("answers " + (answer.isOnlyDurable() ? "only durable" : asked.below()));
         if (answer.disputed()) {
             count("answers in a split");
         }
         boolean reached = capture.wasReached(offset, asked.epoch());
         boolean durable = !answer.exposed() && capture.committedEpoch(offset) < 0;
-        boolean wrong = switch (answer.below()) {
+        boolean wrong = switch (asked.below()) {
             case PROVEN -> asked.epoch() >= 0 && !reached && !durable;
             case LOST -> reached;
             case UNPROVEN -> false;
@@ -147,13 +168,22 @@ class WatermarkSimulationTest {
         if (!wrong && (!answer.disputed() || !capture.hasOneHistory())) {
             return Optional.empty();
         }
-        Optional<String> excuse = Optional.empty();
-        if (answer.reached() == Status.LOST && !capture.hasOneHistory()) {
-            excuse = Optional.of("the quorum split, and the copies do not show it");
-        } else if (capture.breaksAssumption(asked.cluster())) {
-            excuse = Optional.of("the history broke an assumption of a proof");
+        if (wrong && asked.below() == Status.PROVEN) {
+            return Optional.of(new Fault("PROVEN", falseProof(asked)));
         }
-        return Optional.of(new Fault(wrong ? answer.below().name() : "a split", excuse));
+        // Any false proof can exclude a record, or contradict a true one.
+        Optional<String> excuse = asked.cluster().branches().stream().flatMap(branch -> branch.proofs().stream()
+            .flatMap(proof -> capture.excuse(branch, proof).stream())).findFirst();
+        return Optional.of(wrong ? new Fault("LOST", excuse.or(() -> capture.whyItSeemsLost(offset, asked.epoch())))
+            : new Fault("a split", excuse));
+    }
+
+    /** The false proof must cover the record. Unless it is firm, the answer must name what it assumes. */
+    private static Optional<String> falseProof(Asked asked) {
+        boolean named = !asked.answer().assumptions(asked.highWatermark()).isEmpty();
+        return asked.cluster().branches().stream().flatMap(branch -> branch.proofs().stream()
+            .filter(proof -> proof.endOffset() >= asked.highWatermark() && (named || proof.isFirm()))
+            .flatMap(proof -> asked.capture().excuse(branch, proof).stream())).findFirst();
     }
 
     private Optional<Fault> leader(Asked asked) {

@@ -85,7 +85,7 @@ final class MomentPane extends VBox {
         }
         for (QuorumMoment.OnBranch on : moment.branches()) {
             if (moment.branches().size() > 1 || !on.branch().main()) {
-                body.getChildren().add(FactGrid.text(capital(VoterChangesText.named(on.branch())), "section"));
+                body.getChildren().add(FactGrid.text(EntryWords.capital(VoterChangesText.named(on.branch())), "section"));
             }
             body.getChildren().add(branch(on, h));
         }
@@ -101,10 +101,6 @@ final class MomentPane extends VBox {
         HBox box = new HBox(8, Icons.note(), words);
         box.getStyleClass().add("note");
         return box;
-    }
-
-    private static String capital(String text) {
-        return text.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + text.substring(1);
     }
 
     // ---- who voted ----

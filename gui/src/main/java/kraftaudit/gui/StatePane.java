@@ -97,8 +97,7 @@ final class StatePane extends ScrollPane {
      * watermark got no further than the fork.
      */
     static List<VoterAnswer> committed(ClusterViewModel model, long h) {
-        return Watermarks.at(model.report().cluster(), highWatermark(model, h)).stream()
-            .filter(answer -> answer.reached() != Status.LOST).toList();
+        return Watermarks.at(model.report().cluster(), highWatermark(model, h));
     }
 
     static long highWatermark(ClusterViewModel model, long h) {

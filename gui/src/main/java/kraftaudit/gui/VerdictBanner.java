@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.Overview;
 import kraftaudit.audit.answers.PartitionLeaders;
+import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.diagnosis.Sources;
@@ -41,9 +42,9 @@ final class VerdictBanner extends VBox {
         Label headline = headline(answers.triage().urgency().map(urgency -> urgency.label() + "  ").orElse("") + answers.lead());
         FlowPane facts = new FlowPane(28, 2);
         facts.getChildren().addAll(facts(cluster.committedVoters()));
-        table.ifPresent(known -> facts.getChildren()
-            .add(fact("Cluster id check", ClusterIdWords.isNotApplicable(known) ? "not applicable" : ClusterIdWords.result(known),
-            ClusterIdWords.summary(known))));
+        boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
+        table.ifPresent(known -> facts.getChildren().add(fact("Cluster id check",
+            applies ? ClusterIdWords.result(known) : cluster.kip1262().asCheck().answer(), ClusterIdWords.summary(known))));
         cluster.all().stream().filter(answer -> matters(answer) || differ && answer instanceof RecoverFrom)
             .forEach(answer -> facts.getChildren().addAll(facts(answer)));
         Overview overview = cluster.overview();

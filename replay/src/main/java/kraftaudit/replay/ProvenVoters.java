@@ -41,7 +41,7 @@ final class ProvenVoters {
         return last > span.from() && branch.isProven(span.from()) && branch.isProven(last - 1) ? last : span.from();
     }
 
-    private static VoterSpan cut(VoterSpan span, long from, long to) {
+    static VoterSpan cut(VoterSpan span, long from, long to) {
         return new VoterSpan(from, to, span.source(), span.status(), span.proofs(), span.voters(), span.record(),
             span.kraftVersion(), span.copies(), span.why());
     }

@@ -37,6 +37,11 @@ public record VoterSpan(long from, long to, VoterSource source, Optional<Status>
             ? List.of(Assumption.LATEST_VOTERS) : List.of();
     }
 
+    /** Whether the voters are only known from a zero checkpoint. */
+    public boolean isAsFormatted() {
+        return record.filter(cause -> cause.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
+    }
+
     /** @deprecated use {@link #copies()} */
     @Deprecated
     public List<String> replicas() {

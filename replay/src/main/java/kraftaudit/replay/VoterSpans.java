@@ -56,8 +56,7 @@ final class VoterSpans {
             boolean sameGap = last != null && last.record().equals(span.record()) && last.source() == span.source()
                 && last.why().equals(span.why()) && last.voters().equals(span.voters());
             if (sameGap) {
-                spans.set(spans.size() - 1, new VoterSpan(last.from(), span.to(), last.source(), last.status(), last.proofs(),
-                    last.voters(), last.record(), last.kraftVersion(), last.copies(), last.why()));
+                spans.set(spans.size() - 1, ProvenVoters.cut(last, last.from(), span.to()));
             } else {
                 spans.add(span);
             }

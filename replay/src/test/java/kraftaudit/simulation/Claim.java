@@ -1,8 +1,9 @@
 package kraftaudit.simulation;
 
 import java.util.List;
-
 import kraftaudit.replay.Assumption;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.Proof;
 
 /**
  * The claim that a record, and with it everything below it in its log, is committed.
@@ -19,5 +20,12 @@ record Claim(String kind, boolean durable, long offset, int epoch, List<Assumpti
     /** A claim without assumptions. */
     Claim(String kind, boolean durable, long offset, int epoch) {
         this(kind, durable, offset, epoch, List.of());
+    }
+
+    /** What a proof of the product says about the last record that it covers. */
+    static Claim of(Branch branch, Proof proof) {
+        long offset = proof.endOffset() - 1;
+        return new Claim(proof.kind().name(), !proof.kind().exposed(), offset,
+            branch.held().epochAt(offset).orElse(proof.epoch().orElse(-1)), proof.assumptions());
     }
 }

@@ -63,6 +63,9 @@ final class Judge {
         if (history.cluster.truth.isApart() && (noQueue && claim.durable() || !history.cluster.truth.broken().isEmpty())) {
             return Optional.of("queued voter changes left majorities that can miss each other");
         }
+        if (isRefuted(claim)) {
+            return Optional.empty();
+        }
         if (history.cluster.truth.isMisread()
             && (claim.assumptions().contains(Assumption.LATEST_VOTERS) || !history.cluster.truth.broken().isEmpty())) {
             return Optional.of("nodes that had truncated acted on older voters than their logs held");
@@ -89,6 +92,22 @@ final class Judge {
             return Optional.of("power loss took a tail that was copied before it was synced");
         }
         return Optional.empty();
+    }
+
+    /** Whether stopped copies show that the voters record of a claim never had its majority. */
+    private boolean isRefuted(Claim claim) {
+        if (!claim.kind().equals("LATER_CHANGE") || !claim.assumptions().contains(Assumption.NO_QUEUED_CHANGE)
+            || !capture.stopped()) {
+            return false;
+        }
+        // The checkpoints of a node that lacks the record can show that its log is not all that it had.
+        Predicate<NodeCopy> without = copy -> !copy.log.lineage().has(claim.offset(), claim.epoch())
+            && copy.checkpoints.stream().allMatch(checkpoint -> checkpoint.end() <= copy.log.end());
+        return history.cluster.truth.votersOf(claim.offset(), claim.epoch()).filter(set -> !set.majority(member -> {
+            List<NodeCopy> own = capture.nodes.stream()
+                .filter(copy -> copy.node.id == member.id() && copy.node.generation == member.generation()).toList();
+            return own.isEmpty() || !own.stream().allMatch(without);
+        })).isPresent();
     }
 
     /** Whether a copy with the record also holds a matching entry at the same offset or above. */

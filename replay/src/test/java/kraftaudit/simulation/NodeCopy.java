@@ -154,6 +154,11 @@ final class NodeCopy {
         return directory;
     }
 
+    /** Whether its quorum-state names these static voters. */
+    boolean lists(Voters voters) {
+        return stateVersion == 0 && voters.ids().equals(stateVoters);
+    }
+
     @Override
     public String toString() {
         return node.name() + " log " + log.lineage() + " from " + log.firstBase() + " epoch " + epoch + " checkpoints "

@@ -4,14 +4,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Proof;
 
 /**
  * A capture of a simulated history together with what really happened, for tests of other modules. Copies are named by the
@@ -104,9 +105,22 @@ public final class SimulatedCapture {
         return history.cluster.truth.isMiswritten();
     }
 
-    /** Whether a proof of an answer is false because the history broke an assumption that the proof names. */
-    public boolean breaksAssumption(CaptureHistory answer) {
-        return new Verdict(history, capture, new Figures()).strainedProof(answer);
+    /** Why a proof is false, if it is, and the history broke an assumption without a trace. */
+    public Optional<String> excuse(Branch branch, Proof proof) {
+        Claim claim = Claim.of(branch, proof);
+        return judge.fault(claim).flatMap(fault -> judge.excuse(claim));
+    }
+
+    /** Why a record that was reached can seem lost, if the history has a reason that no copy shows. */
+    public Optional<String> whyItSeemsLost(long offset, int epoch) {
+        Voters splitOff = history.cluster.splitOff;
+        boolean shown = capture.nodes.stream().anyMatch(copy -> splitOff.has(copy.node) && copy.log.lineage().has(offset, epoch)
+            && copy.lists(splitOff));
+        if (history.cluster.isSplit() && !shown) {
+            return Optional.of("some static voters got another list, and no copy shows it");
+        }
+        return history.cluster.truth.isExposedLost() ? Optional.of("a single voter lost records that it had not synced")
+            : judge.excuse(new Claim("", false, offset, epoch));
     }
 
     /** Whether the quorum kept its promises, lost no disk without a trace, and no bug of Kafka had an effect. */
@@ -177,11 +191,8 @@ public final class SimulatedCapture {
      * too.
      */
     public boolean restsOnStrain(CaptureHistory answer) {
-        return answer.branches().stream().anyMatch(branch -> branch.proofs().stream().anyMatch(proof -> {
-            OptionalInt epoch = branch.held().epochAt(proof.endOffset() - 1);
-            return judge.fault(new Claim(proof.kind().name(), !proof.kind().exposed(), proof.endOffset() - 1,
-                    epoch.orElse(proof.epoch().orElse(-1)), proof.assumptions())).isPresent();
-        }));
+        return answer.branches().stream().anyMatch(branch -> branch.proofs().stream()
+            .anyMatch(proof -> judge.fault(Claim.of(branch, proof)).isPresent()));
     }
 
     /** Whether a leader's high watermark had passed a record when the capture was taken. */

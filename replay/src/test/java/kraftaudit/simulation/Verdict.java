@@ -120,10 +120,7 @@ final class Verdict {
      */
     boolean strainedProof(CaptureHistory answer) {
         return answer.branches().stream().anyMatch(branch -> branch.proofs().stream().anyMatch(proof -> {
-            OptionalInt epoch = branch.held().epochAt(proof.endOffset() - 1);
-            Claim claim = new Claim(proof.kind().name(), !proof.kind().exposed(), proof.endOffset() - 1,
-                epoch.orElse(proof.epoch().orElse(-1)),
-                    proof.assumptions());
+            Claim claim = Claim.of(branch, proof);
             return judge.fault(claim).isPresent() && judge.excuse(claim).isPresent();
         }));
     }

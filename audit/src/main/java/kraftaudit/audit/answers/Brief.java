@@ -20,7 +20,7 @@ import kraftaudit.replay.copy.CopyHistory;
 record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Triage triage, List<Reformatted> reformatted) {
 
     List<Answer> rows() {
-        List<Answer> rows = new ArrayList<>(List.of(voters(), answers.kip1262().brief(history())));
+        List<Answer> rows = new ArrayList<>(List.of(voters(), answers.kip1262().brief(report)));
         otherFormat().ifPresent(words -> rows.add(new NodeAnswer(answers.kip1262().asCheck().question(), words, "")));
         oldOrNew().ifPresent(which -> rows.add(new NodeAnswer("Metadata log", which, "")));
         answers.overview().nodes().stream().skip(1).forEach(rows::add);

@@ -10,6 +10,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -67,7 +68,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         Nodes nodes = Nodes.of(report.analysis());
         RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(),
             nodes::brief);
-        Readiness kip1262 = Readiness.of(report.analysis(), whole.profile()).beside(found);
+        Readiness kip1262 = Readiness.of(QuorumTable.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
@@ -94,8 +95,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         List<VotersSince> voters = new ArrayList<>();
         Optional<VoterSet> before = Optional.empty();
         for (VoterSpan span : history.main().map(Branch::spans).orElse(List.of())) {
-            boolean recorded = span.status().isPresent()
-                && span.record().filter(r -> r.kind() != Cause.Kind.ZERO_CHECKPOINT).isPresent();
+            boolean recorded = span.status().isPresent() && span.record().isPresent() && !span.isAsFormatted();
             if (recorded && span.voters().isPresent() && !span.voters().equals(before)) {
                 Cause record = span.record().get();
                 voters.add(new VotersSince(record.offset(), List.copyOf(span.voters().get().ids()), When.text(record.timestamp()),

@@ -54,7 +54,7 @@ public final class Describe {
      * @return empty if no copy goes as far
      */
     public static List<Description> at(CaptureHistory history, long highWatermark) {
-        return Watermarks.at(history, highWatermark).stream().filter(answer -> answer.reached() != Status.LOST)
+        return Watermarks.at(history, highWatermark).stream()
             .map(answer -> new Describe(history, answer.branch()).at(highWatermark)).toList();
     }
 
@@ -139,7 +139,8 @@ public final class Describe {
     private Description description(OptionalLong asked, long highWatermark, OptionalInt epoch, Description.Committed committed,
         Description.Current current, OptionalLong logEnd) {
         Optional<Leader> leader = epoch.isPresent() ? Leader.of(history, branch, epoch.getAsInt()) : Optional.empty();
-        Optional<Status> status = status(highWatermark);
+        Optional<Status> status = highWatermark == 0 ? Optional.empty()
+            : watermarks.atOrOnMain(highWatermark).map(VoterAnswer::below);
         Description.Bounds bounds = new Description.Bounds(branch.exposedEnd(), branch.provenEnd(), span(branch.exposedEnd()),
             span(branch.provenEnd()), branch.provenEnd() > 0 ? branch.proofsOf(branch.provenEnd() - 1) : List.of());
         return new Description(BranchName.of(branch), asked, highWatermark, status,
@@ -147,10 +148,6 @@ public final class Describe {
             committed, current,
             new DescribedNodes(history, branch, highWatermark, logEnd).of(current, leader, committed), logEnd,
             Transitions.all(history, branch).stream().filter(t -> t.offset() >= highWatermark).toList());
-    }
-
-    private Optional<Status> status(long highWatermark) {
-        return highWatermark == 0 ? Optional.empty() : watermarks.atOrOnMain(highWatermark).map(VoterAnswer::below);
     }
 
     // ---- the high watermark of the latest leader ----
@@ -225,7 +222,7 @@ public final class Describe {
         }
         Step<Integer> level = log.state().kraftVersion().at(appendedTo);
         if (step.known() && level.known() && level.value().orElse(0) == 0) {
-            Optional<VoterSpan> fixed = new Watermarks(history, log).at(appendedTo + 1).map(VoterAnswer::span)
+            Optional<VoterSpan> fixed = new Watermarks(history, log).evenIfLost(appendedTo + 1).map(VoterAnswer::span)
                 .or(() -> spanAt(appendedTo + 1));
             return new Description.Current(fixed.flatMap(VoterSpan::voters), true, fixed.map(VoterSpan::why).orElse(""));
         }

@@ -9,8 +9,7 @@ import kraftaudit.replay.Status;
  *
  * @param voters   the committed voters; empty if they are unknown
  * @param status   how far they are proven here; empty if they are unknown or the settings of a static quorum
- * @param reached  PROVEN, or UNPROVEN for "these voters, if it was reached", even if the records can no longer be lost. LOST if
- *                 the main branch itself ends in lost records
+ * @param reached  PROVEN, or UNPROVEN for "these voters, if it was reached", even if the records can no longer be lost.
  * @param disputed whether another quorum committed other records at the same offsets
  * @param appended the appended voters at {@code last}, if they are other nodes
  * @param actedOn  the older voters that elected the leader, if it had missed those of its own log

@@ -25,7 +25,6 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
-import kraftaudit.replay.Status;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {
@@ -46,7 +45,7 @@ public final class QuorumSentences {
     /** From when until when, and how much of that the copies cover. */
     public String period() {
         if (examined.isEmpty()) {
-            return cluster.period().map(period -> capitalised(period.given().strip()) + ". ").orElse("")
+            return cluster.period().map(period -> English.sentences(List.of(period.given().strip())) + ". ").orElse("")
                 + "The copies hold no record of it.";
         }
         long from = rows.get(0).from();
@@ -67,10 +66,6 @@ public final class QuorumSentences {
         // Rounded down, so that a gap never disappears in 100%.
         double percent = Math.min(99.9, Math.floor(1000.0 * covered / all) / 10);
         return bounds + ". The copies cover " + TimeWords.lasted(covered) + String.format(Locale.ROOT, " (%.1f%%).", percent);
-    }
-
-    private static String capitalised(String words) {
-        return English.sentences(List.of(words));
     }
 
     private List<QuorumRow> missing() {
@@ -135,8 +130,8 @@ public final class QuorumSentences {
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
             : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
                 + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ", as the table shows.";
-        boolean isStatic = last.facts().orElseThrow().voters().span().status().isEmpty();
         VoterAnswer latest = last.facts().orElseThrow().voters();
+        boolean isStatic = latest.span().status().isEmpty();
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
         String proof = onlyDurable ? " These voters can no longer be lost, but the copies do not show when they took effect."
             : " This is proven.";
@@ -153,8 +148,7 @@ public final class QuorumSentences {
             text += Split.all(cluster.report().cluster()).stream().map(split -> " " + split.sentence())
                 .collect(Collectors.joining());
         }
-        List<QuorumLine> lost = QuorumLines.all(cluster.table()).stream()
-            .filter(line -> line.aside().filter(change -> change.status() == Status.LOST).isPresent()).toList();
+        List<QuorumLine> lost = QuorumLines.all(cluster.table()).stream().filter(line -> line.aside().isPresent()).toList();
         if (lost.isEmpty()) {
             return text;
         }
@@ -188,7 +182,7 @@ public final class QuorumSentences {
     public String clusterId() {
         Profile profile = cluster.report().analysis().profile();
         QuorumTable table = cluster.table();
-        String summary = capitalised(ClusterIdWords.summary(table)) + ".";
+        String summary = English.sentences(List.of(ClusterIdWords.summary(table))) + ".";
         Optional<String> numbers = Lookalikes.found(profile);
         if (numbers.isPresent()) {
             return summary + " The record was " + numbers.get() + ".";
@@ -202,10 +196,6 @@ public final class QuorumSentences {
             return summary + " No released Kafka writes the record yet.";
         }
         return summary + (profile.provisional() ? " No released Kafka writes the record yet; the audit assumes that it is"
-            : " The record is") + " required from " + level(profile) + " on.";
-    }
-
-    private static String level(Profile profile) {
-        return "metadata.version " + MetadataVersions.shown(profile.firstLevel());
+            : " The record is") + " required from metadata.version " + MetadataVersions.shown(profile.firstLevel()) + " on.";
     }
 }

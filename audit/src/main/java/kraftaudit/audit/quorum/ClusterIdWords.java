@@ -2,7 +2,6 @@ package kraftaudit.audit.quorum;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
@@ -27,11 +26,23 @@ public final class ClusterIdWords {
             || table.cluster().cluster().clusterIds().size() > 1;
     }
 
-    /** Whether the check applies at none of the high watermarks that were examined. */
-    public static boolean isNotApplicable(QuorumTable table) {
-        List<Result> results = table.rows().stream().filter(row -> row.facts().isPresent()).map(QuorumRow::clusterIdResult)
-            .distinct().toList();
-        return !fails(table) && results.equals(List.of(Result.NOT_APPLICABLE));
+    /** Why the check {@link #fails}, and which rules say more. */
+    public static String whyItFails(QuorumTable table) {
+        List<String> rules = brokenRules(table);
+        return (rules.isEmpty() ? "" : "see " + English.and(rules) + "; ") + reason(table).orElseThrow()
+            + (isProvisional(table) ? " (provisional)" : "");
+    }
+
+    /** Why the check is undecided at the end of the log. */
+    public static String whyUndecided(QuorumTable table) {
+        QuorumRow last = table.rows().get(table.rows().size() - 1);
+        return last.facts().flatMap(facts -> why(last))
+            .orElseGet(() -> ClusterIdNow.of(table).id().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN);
+    }
+
+    private static boolean isProvisional(QuorumTable table) {
+        boolean byProfile = !spans(table, Result.FAIL).isEmpty() || !brokenRules(table).isEmpty();
+        return byProfile && table.cluster().analysis().profile().tentative();
     }
 
     /** The result, and why the check fails or is undecided. */
@@ -43,19 +54,22 @@ public final class ClusterIdWords {
     public static String result(QuorumTable table) {
         if (fails(table)) {
             boolean inRows = !spans(table, Result.FAIL).isEmpty();
-            boolean provisional = table.cluster().analysis().profile().tentative() && (inRows || !brokenRules(table).isEmpty());
-            return "FAILS" + (inRows ? " at " + where(table, Result.FAIL) : "") + (provisional ? " (provisional)" : "");
+            return "FAILS" + (inRows ? " at " + where(table, Result.FAIL) : "") + (isProvisional(table) ? " (provisional)" : "");
         }
         List<QuorumRow> examined = table.rows().stream().filter(row -> row.facts().isPresent()).toList();
         List<QuorumRow> decided = decided(table);
         if (decided.isEmpty()) {
-            return "undecided";
+            return switch (ClusterIdNow.of(table).result()) {
+                case PASS -> "passes as formatted";
+                case NOT_APPLICABLE -> "not applicable as formatted";
+                default -> "undecided";
+            };
         }
         String undecided = decided.size() == examined.size() ? "" : ", and undecided at " + where(table, Result.UNDECIDED);
         if (!spans(table, Result.PASS).isEmpty()) {
             return "passes at " + where(table, Result.PASS) + undecided;
         }
-        if (facts(table).anyMatch(ClusterIdWords::isOpen)) {
+        if (examined.stream().flatMap(row -> row.facts().stream()).anyMatch(ClusterIdWords::isOpen)) {
             return "undecided at " + where(table, Result.UNDECIDED);
         }
         QuorumRow.Facts last = decided.get(decided.size() - 1).facts().orElseThrow();
@@ -67,7 +81,11 @@ public final class ClusterIdWords {
         if (!fails(table)) {
             Optional<QuorumRow> open = table.rows().stream().filter(row -> row.clusterIdResult() == Result.UNDECIDED
                 && row.facts().filter(ClusterIdWords::isOpen).isPresent()).findFirst();
-            return open.isPresent() ? why(open.get()) : Optional.of(NOT_SHOWN).filter(why -> decided(table).isEmpty());
+            if (open.isPresent()) {
+                return why(open.get());
+            }
+            boolean undecided = decided(table).isEmpty() && ClusterIdNow.of(table).result() == Result.UNDECIDED;
+            return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
         List<String> rules = brokenRules(table);
         String otherwise = rules.isEmpty() ? "the nodes have different cluster ids in meta.properties"
@@ -79,10 +97,6 @@ public final class ClusterIdWords {
     /** Whether the check is undecided although the log is there. */
     private static boolean isOpen(QuorumRow.Facts facts) {
         return facts.check() == ClusterIdCheck.UNKNOWN && (facts.mayBeRequired() || facts.clusterId().isPresent());
-    }
-
-    private static Stream<QuorumRow.Facts> facts(QuorumTable table) {
-        return table.rows().stream().flatMap(row -> row.facts().stream());
     }
 
     /** Why the check fails or is undecided in a row. */

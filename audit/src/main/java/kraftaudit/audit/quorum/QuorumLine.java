@@ -2,7 +2,6 @@ package kraftaudit.audit.quorum;
 
 import java.util.Optional;
 import kraftaudit.audit.answers.Transition;
-import kraftaudit.replay.Status;
 
 /**
  * A line of the central table as people read it: a row, or a change of the voters that was lost. Words that do not apply
@@ -14,9 +13,6 @@ import kraftaudit.replay.Status;
 public record QuorumLine(long from, Optional<QuorumRow> row, Optional<Transition> aside, String voters, String change,
     String proof, String level, String check) {
     public String highWatermarks() {
-        if (row.flatMap(QuorumRow::facts).filter(facts -> facts.voters().reached() == Status.LOST).isPresent()) {
-            return "offsets " + QuorumWords.range(row.get().first().orElseThrow() - 1, row.get().last().orElseThrow() - 1);
-        }
         return row.filter(inLog -> inLog.first().isPresent())
             .map(inLog -> QuorumWords.range(inLog.first().orElseThrow(), inLog.last().orElseThrow())).orElse("");
     }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -66,22 +65,32 @@ final class QuorumRows {
             .forEach(batch -> batch.forEach(at -> lastInBatch.put(at.offset(), batch.get(batch.size() - 1).offset())));
     }
 
-    List<QuorumRow> all() throws IOException {
+    /** The rows without their times, which only the files have. Lost records at the end of the branch have no row. */
+    List<QuorumRow> undated() {
         List<QuorumRow> rows = new ArrayList<>();
         Watermarks watermarks = new Watermarks(cluster, branch);
-        NavigableMap<Long, VoterAnswer> answers = watermarks.answers();
         NavigableSet<Long> borders = borders();
-        borders.addAll(answers.keySet());
-        borders.removeIf(first -> answers.floorKey(first) == null || first > watermarks.last());
+        borders.addAll(watermarks.borders());
+        borders.removeIf(first -> watermarks.evenIfLost(first).isEmpty());
+        long end = watermarks.end();
+        while (!borders.isEmpty() && watermarks.at(borders.last()).isEmpty()) {
+            end = borders.pollLast() - 1;
+        }
         for (long first : borders) {
             Long next = borders.higher(first);
-            append(rows, answers.floorEntry(first).getValue(), first, next == null ? watermarks.last() : next - 1);
+            append(rows, watermarks.at(first), first, next == null ? end : next - 1);
         }
+        return rows.stream().map(row -> new QuorumRow(-1, -1, row.first(), row.last(), row.place(), row.facts(),
+            brokenRules(row))).toList();
+    }
+
+    List<QuorumRow> all() throws IOException {
+        List<QuorumRow> rows = undated();
         List<QuorumRow> dated = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             QuorumRow row = rows.get(i);
             long until = i + 1 < rows.size() ? begins(rows.get(i + 1)) : ends(row);
-            dated.add(new QuorumRow(begins(row), until, row.first(), row.last(), row.place(), row.facts(), brokenRules(row)));
+            dated.add(new QuorumRow(begins(row), until, row.first(), row.last(), row.place(), row.facts(), row.brokenRules()));
         }
         return dated;
     }
@@ -101,8 +110,8 @@ final class QuorumRows {
         return borders;
     }
 
-    private void append(List<QuorumRow> rows, VoterAnswer answer, long first, long last) {
-        Optional<Facts> facts = isExamined(answer.span(), first) ? Optional.of(facts(answer, first)) : Optional.empty();
+    private void append(List<QuorumRow> rows, Optional<VoterAnswer> answer, long first, long last) {
+        Optional<Facts> facts = answer.filter(voters -> isExamined(voters.span(), first)).map(voters -> facts(voters, first));
         Place place = facts.isPresent() ? Place.IN_LOG : placeOfMissing(first);
         long begin = first;
         if (!rows.isEmpty()) {

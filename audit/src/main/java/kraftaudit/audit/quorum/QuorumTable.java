@@ -37,7 +37,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     private static final long SECOND = 1000;
 
     public QuorumTable {
-        rows = List.copyOf(rows);
+        rows = rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : List.copyOf(rows);
         others = List.copyOf(others);
         lost = List.copyOf(lost);
     }
@@ -54,11 +54,16 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         for (Branch branch : history.branches()) {
             (branch.isMain() ? rows : others).addAll(new QuorumRows(cluster, branch).all());
         }
-        others.removeIf(row -> row.facts().filter(facts -> facts.voters().reached() != Status.LOST).isEmpty());
+        others.removeIf(row -> row.facts().isEmpty());
         List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
             .filter(change -> change.status() == Status.LOST).toList();
-        return new QuorumTable(cluster, rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : rows, others,
-            lost);
+        return new QuorumTable(cluster, rows, others, lost);
+    }
+
+    /** The main branch without times, for which no file has to be read. */
+    public static QuorumTable undated(ClusterReport cluster) {
+        List<QuorumRow> rows = cluster.cluster().main().map(main -> new QuorumRows(cluster, main).undated()).orElse(List.of());
+        return new QuorumTable(cluster, rows, List.of(), List.of());
     }
 
     /** The rows of all branches, the main branch first. */
@@ -181,11 +186,6 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
                 row.clusterIdResult()));
         }
         return spans;
-    }
-
-    /** The rows with a result. */
-    public List<QuorumRow> rows(QuorumRow.Result result) {
-        return rows.stream().filter(row -> row.result() == result).toList();
     }
 
     /** The findings about the voters and the cluster id; for one high watermark, only of the rules that are broken there. */

@@ -16,12 +16,12 @@ import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.copy.Cause;
 
 /** The cells of the central table in words. */
 public final class QuorumWords {
@@ -49,6 +49,7 @@ public final class QuorumWords {
         } else if (facts.voters().reached() == Status.UNPROVEN) {
             reasons.add("these were the voters if the high watermark got this far, which the copies do not prove");
         }
+        assumes(facts.voters(), row.last().orElseThrow()).ifPresent(reasons::add);
         ClusterIdWords.why(row).ifPresent(reasons::add);
         if (!row.brokenRules().isEmpty()) {
             reasons.add(row.brokenRules().size() == 1 ? "rule " + row.brokenRules().get(0) + " is broken"
@@ -61,12 +62,16 @@ public final class QuorumWords {
         return String.join("; ", reasons);
     }
 
+    /** A clause if the proof of a high watermark needs what no file can confirm. */
+    public static Optional<String> assumes(VoterAnswer answer, long highWatermark) {
+        List<String> assumptions = answer.assumptions(highWatermark).stream().map(Assumption::text).toList();
+        return assumptions.isEmpty() ? Optional.empty()
+            : Optional.of("the proof of high watermark " + highWatermark + " assumes that " + English.and(assumptions));
+    }
+
     private static String whyVotersAreOpen(VoterAnswer answer) {
-        if (answer.bootstrap() || isFormatted(answer.span())) {
+        if (answer.bootstrap() || answer.span().isAsFormatted()) {
             return "the new cluster had not yet written its voters to the log";
-        }
-        if (answer.reached() == Status.LOST) {
-            return "the records at these offsets were lost, so no high watermark reached them";
         }
         return answer.ids().isEmpty() ? "the voters are unknown: " + answer.span().why()
             : "nothing in the copies proves that these voters were committed";
@@ -76,14 +81,9 @@ public final class QuorumWords {
         return answer.actedOn().map(ids -> "the leader acted on voters " + English.and(ids));
     }
 
-    private static boolean isFormatted(VoterSpan span) {
-        return span.record().filter(cause -> cause.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
-    }
-
     /** The voters and how far they are proven, such as {@code 1, 2, 3 (if it was reached)}. */
     public static String answer(VoterAnswer answer) {
-        return answer.reached() == Status.LOST ? "none (the record below it was lost)"
-            : voters(answer.span()) + " (" + terms(answer) + ")";
+        return voters(answer.span()) + " (" + terms(answer) + ")";
     }
 
     /** The same for a time. If the voters were committed by then, it does not matter how far the high watermark had got. */
@@ -135,7 +135,8 @@ public final class QuorumWords {
 
     /** A sentence for a number that no branch has as a high watermark. */
     public static String noHighWatermark(CaptureHistory cluster, long asked) {
-        return "This cluster has no high watermark " + Names.number(asked) + "." + Watermarks.at(cluster, asked).stream()
+        return "This cluster has no high watermark " + Names.number(asked) + "." + cluster.branches().stream()
+            .flatMap(branch -> new Watermarks(cluster, branch).evenIfLost(asked).stream())
             .filter(answer -> answer.reached() == Status.LOST).findFirst().map(lost -> " The record at offset "
                 + Names.number(asked - 1) + " " + whose(cluster, lost.branch()) + " was lost.").orElse("");
     }
@@ -169,13 +170,11 @@ public final class QuorumWords {
     }
 
     private static String proof(VoterAnswer answer) {
-        if (answer.reached() == Status.LOST) {
-            return "LOST";
-        } else if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
+        if (answer.reached() == Status.UNPROVEN && answer.assumed()) {
             return "by the settings, if reached";
         } else if (answer.reached() == Status.UNPROVEN) {
             return answer.isOnlyDurable() ? "cannot be lost" : "if it was reached";
-        } else if (answer.bootstrap() || isFormatted(answer.span())) {
+        } else if (answer.bootstrap() || answer.span().isAsFormatted()) {
             return "as formatted";
         } else if (answer.span().source() == VoterSource.STATIC) {
             return answer.assumed() ? "by the settings" : "static quorum";

@@ -170,7 +170,7 @@ public final class AuditText {
         CaptureHistory cluster = report.cluster();
         for (Branch branch : cluster.branches()) {
             for (VoterSpan span : branch.spans()) {
-                boolean record = span.record().filter(r -> !VotersText.isZero(r)).isPresent();
+                boolean record = span.record().isPresent() && !span.isAsFormatted();
                 if (record && span.status().filter(s -> s == Status.UNPROVEN).isPresent()) {
                     lines.add("whether voters " + span.voters().map(Words::ids).orElse("") + " of offset "
                         + span.record().map(r -> Long.toString(r.offset())).orElse("?") + " were committed: "

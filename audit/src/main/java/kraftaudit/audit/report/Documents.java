@@ -21,6 +21,7 @@ import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
 import kraftaudit.audit.rules.ClusterIdRecords;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
@@ -286,8 +287,9 @@ public final class Documents {
     static BranchDocument branch(CaptureHistory cluster, Branch branch, OptionalLong at) {
         return new BranchDocument(branch.isMain(), branch.apart() ? OptionalLong.empty() : branch.forkOffset(),
             branch.held().startOffset(), branch.held().endOffset(), branch.provenEnd(), branch.exposedEnd(),
-            Words.copiesOn(branch, cluster), branch.proofs().stream().map(Documents::proof).toList(),
-            Words.spans(cluster, branch, at).stream().map(span -> span(span, Words.inOrder(span.copies(), cluster))).toList());
+            Words.inOrder(branch.copies(), cluster), branch.proofs().stream().map(Documents::proof).toList(),
+            new Watermarks(cluster, branch).rows(at).stream()
+                .map(span -> span(span, Words.inOrder(span.copies(), cluster))).toList());
     }
 
     static ProofDocument proof(Proof proof) {

@@ -156,7 +156,8 @@ final class PageOneHtml {
     }
 
     private static boolean fails(ClusterCase cluster) {
-        return ClusterIdWords.fails(cluster.table()) || !cluster.table().rows(QuorumRow.Result.FAIL).isEmpty();
+        return ClusterIdWords.fails(cluster.table())
+            || cluster.table().rows().stream().anyMatch(row -> row.result() == QuorumRow.Result.FAIL);
     }
 
     private List<Entry> facts(int index) {

@@ -3,6 +3,7 @@ package kraftaudit.audit.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -25,11 +26,7 @@ public final class VotersCsv {
     /** The table, for all high watermarks or for one. */
     public static String render(CaptureInput input, OptionalLong at, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
-        for (CaptureHistory cluster : input.clusters()) {
-            for (Branch branch : cluster.branches()) {
-                rows(cells, cluster, branch, Words.spans(cluster, branch, at));
-            }
-        }
+        input.clusters().forEach(cluster -> rows(cells, cluster, at, span -> true));
         return cells.toString();
     }
 
@@ -37,19 +34,17 @@ public final class VotersCsv {
     public static String render(List<CaptureHistory> clusters, List<Period> periods, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
         for (int i = 0; i < clusters.size(); i++) {
-            CaptureHistory cluster = clusters.get(i);
             Period period = periods.get(i);
-            for (Branch branch : cluster.branches()) {
-                rows(cells, cluster, branch, Words.spans(cluster, branch, OptionalLong.empty()).stream()
-                    .filter(span -> span.to() >= period.from() && span.from() <= period.to()).toList());
-            }
+            rows(cells, clusters.get(i), OptionalLong.empty(), span -> span.to() >= period.from() && span.from() <= period.to());
         }
         return cells.toString();
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, Branch branch, List<VoterSpan> spans) {
-        Watermarks watermarks = new Watermarks(cluster, branch);
-        spans.forEach(span -> rows(cells, cluster, span, watermarks.reachedTo(span)));
+    private static void rows(Cells cells, CaptureHistory cluster, OptionalLong at, Predicate<VoterSpan> wanted) {
+        for (Branch branch : cluster.branches()) {
+            Watermarks watermarks = new Watermarks(cluster, branch);
+            watermarks.rows(at).stream().filter(wanted).forEach(span -> rows(cells, cluster, span, watermarks.reachedTo(span)));
+        }
     }
 
     private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span, OptionalLong provenTo) {

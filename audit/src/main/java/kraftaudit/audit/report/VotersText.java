@@ -22,7 +22,6 @@ import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
-import kraftaudit.replay.copy.Cause;
 
 /** Committed voters as text: ranges of high watermarks, the voters, and the proofs. */
 public final class VotersText {
@@ -56,11 +55,11 @@ public final class VotersText {
             return;
         }
         for (Branch branch : cluster.branches()) {
-            List<VoterSpan> spans = Words.spans(cluster, branch, at);
+            List<VoterSpan> spans = new Watermarks(cluster, branch).rows(at);
             if (branch.isMain()) {
                 page.heading(heading(branch, at));
             } else if (!spans.isEmpty()) {
-                page.heading("On the branch of " + String.join(", ", Words.copiesOn(branch, cluster)) + ", "
+                page.heading("On the branch of " + String.join(", ", Words.inOrder(branch.copies(), cluster)) + ", "
                     + BranchName.of(branch).parting());
             }
             List<Proof> shown = spans(page, cluster, branch, spans, at);
@@ -155,14 +154,10 @@ public final class VotersText {
 
     private static String recorded(VoterSpan span) {
         return span.record().filter(r -> span.source() == VoterSource.VOTERS_RECORD || span.source() == VoterSource.CHECKPOINT)
-            .map(r -> isZero(r) ? "zero checkpoint of " + r.copy()
+            .map(r -> span.isAsFormatted() ? "zero checkpoint of " + r.copy()
                 : (span.source() == VoterSource.CHECKPOINT ? "checkpoint " + (r.offset() + 1) : "offset " + r.offset())
                 + ", epoch " + r.epoch())
             .orElse("");
-    }
-
-    static boolean isZero(Cause record) {
-        return record.kind() == Cause.Kind.ZERO_CHECKPOINT;
     }
 
     private static String proof(VoterSpan span) {
@@ -175,7 +170,8 @@ public final class VotersText {
     /** A header, then each distinct voter once, with the high watermarks at which it was a voter. */
     static List<List<String>> voters(List<VoterSpan> spans) {
         Map<Voter, List<long[]>> ranges = new LinkedHashMap<>();
-        for (VoterSpan span : spans) {
+        boolean lost = !spans.isEmpty() && spans.stream().allMatch(VotersText::isLost);
+        for (VoterSpan span : spans.stream().filter(any -> isLost(any) == lost).toList()) {
             for (Voter voter : span.voters().map(set -> set.voters()).orElse(List.of())) {
                 List<long[]> known = ranges.computeIfAbsent(voter, v -> new ArrayList<>());
                 if (!known.isEmpty() && known.get(known.size() - 1)[1] + 1 == span.from()) {
@@ -188,7 +184,6 @@ public final class VotersText {
         // Only the node ids of static voters are known, and the spans already list them.
         ranges.keySet().removeIf(v -> v.endpoints().isEmpty() && v.directoryId().isZero());
         List<List<String>> rows = new ArrayList<>();
-        boolean lost = !spans.isEmpty() && isLost(spans.get(0));
         int shift = lost ? 1 : 0;
         rows.add(List.of("voter", "directory id", lost ? "offsets" : "high watermarks", "endpoints"));
         ranges.entrySet().stream().sorted(java.util.Comparator.comparingInt(e -> e.getKey().id()))

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,13 +19,11 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Answers;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.capture.Capture;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.capture.LogDirectory;
 import kraftaudit.reader.event.Place;
-import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
@@ -136,29 +133,14 @@ public final class Words {
         return String.join(";", cluster.clusterIds());
     }
 
-    static String baseName(String file) {
-        return file.substring(file.lastIndexOf('/') + 1);
-    }
-
     /** Ids of a set such as {@code 1, 2, 3}; {@code none} for an empty one. */
     public static String ids(VoterSet set) {
         return set.voters().isEmpty() ? "none" : set.ids().stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    /** Names of the copies whose whole log is on a branch, in the order of the cluster's copies. */
-    static List<String> copiesOn(Branch branch, CaptureHistory cluster) {
-        return inOrder(branch.copies(), cluster);
-    }
-
     /** Names of copies in the order of the cluster's copies. */
     static List<String> inOrder(List<String> names, CaptureHistory cluster) {
         return cluster.copies().stream().map(copy -> copy.id().name()).filter(names::contains).toList();
-    }
-
-    /** All spans of a branch, or only the one that covers a high watermark. */
-    static List<VoterSpan> spans(CaptureHistory cluster, Branch branch, OptionalLong at) {
-        Watermarks watermarks = new Watermarks(cluster, branch);
-        return at.isEmpty() ? watermarks.rows() : watermarks.rowAt(at.getAsLong()).stream().toList();
     }
 
     /** A bound of a span. Lost voters never had a high watermark, which is -1 as in Kafka: programs expect a number. */
@@ -186,11 +168,6 @@ public final class Words {
             return what;
         }
         return file.kind() == FileKind.FOREIGN || file.kind() == FileKind.ALMOST ? file.note() : what + "; " + file.note();
-    }
-
-    /** In lower case, with spaces for underscores. */
-    static String plain(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** Which copies share no offset with another, a clause without a full stop; empty if every copy does. */

@@ -82,10 +82,10 @@ final class VoterLanes {
             // The axis begins where the log begins.
             if (to(span) > from(span) && (span.voters().isPresent() || to(span) >= branch.held().startOffset())) {
                 String label = span.voters().isEmpty() ? "unknown: " + span.why() : set(span.voters().get())
-                    + (span.source() == VoterSource.STATIC ? " by configuration" : fromZeroCheckpoint(span)
+                    + (span.source() == VoterSource.STATIC ? " by configuration" : span.isAsFormatted()
                     ? " by the zero checkpoint" : "");
                 Fact fact = span.voters().<Fact>map(set -> new Fact.Voters(set.voters().stream().map(Voter::id).toList(),
-                    fromZeroCheckpoint(span), number(set))).orElse(Fact.NONE);
+                    span.isAsFormatted(), number(set))).orElse(Fact.NONE);
                 Kind kind = span.voters().isEmpty() ? Kind.UNKNOWN : Kind.VOTERS;
                 sets.add(item(branch, spans, i, kind, label + QuorumWords.provenTo(watermarks, span)).with(fact));
             }
@@ -118,7 +118,7 @@ final class VoterLanes {
     private Item item(Branch branch, List<VoterSpan> spans, int index, Kind kind, String label) {
         VoterSpan span = spans.get(index);
         // The timestamp in a zero checkpoint is that of the format command, which has no place in the log.
-        long begun = fromZeroCheckpoint(span) ? -1 : begun(span);
+        long begun = span.isAsFormatted() ? -1 : begun(span);
         long ended = index + 1 < spans.size() ? begun(spans.get(index + 1)) : clocks.end(branch);
         Locator locator = span.record().map(Places::locator)
             .orElse(Locator.offset(span.copies().isEmpty() ? "" : span.copies().get(0), from(span)));
@@ -145,8 +145,8 @@ final class VoterLanes {
             VoterSet now = span.voters().get();
             Kind kind = kind(span);
             for (Voter voter : now.voters()) {
-                add(voter, item(main, i, kind, fromZeroCheckpoint(span) ? "named by the zero checkpoint" : kind.words())
-                    .with(new Fact.Member(fromZeroCheckpoint(span))));
+                add(voter, item(main, i, kind, span.isAsFormatted() ? "named by the zero checkpoint" : kind.words())
+                    .with(new Fact.Member(span.isAsFormatted())));
             }
             if (kind == Kind.PENDING || kind == Kind.LOST) {
                 Kind removal = kind == Kind.PENDING ? Kind.PENDING_REMOVAL : Kind.LOST_REMOVAL;
@@ -161,10 +161,6 @@ final class VoterLanes {
             }
             before = now;
         }
-    }
-
-    private static boolean fromZeroCheckpoint(VoterSpan span) {
-        return span.record().filter(c -> c.kind() == Cause.Kind.ZERO_CHECKPOINT).isPresent();
     }
 
     private static Kind kind(VoterSpan span) {

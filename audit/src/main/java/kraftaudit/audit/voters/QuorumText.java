@@ -29,6 +29,7 @@ import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -150,6 +151,9 @@ public final class QuorumText {
             .ifPresent(numbers -> page.line(0, 2, "The ClusterIdRecord was " + numbers + "."));
         cluster.main().map(Branch::staticVoters).filter(fixed -> !fixed.agree()).ifPresent(fixed ->
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
+        long asked = at.orElse(cluster.main().map(Branch::exposedEnd).orElse(0L));
+        Watermarks.at(cluster, asked).stream().flatMap(answer -> QuorumWords.assumes(answer, asked).stream()).distinct()
+            .forEach(clause -> page.line(0, 2, English.sentences(List.of(clause)) + "."));
         boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);
         if (onYourWord) {

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.reader.event.RecordAt;
+import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 
@@ -12,7 +14,7 @@ import kraftaudit.replay.VoterSpan;
  * Who the committed voters are at a high watermark of one branch, and how far that is proven.
  *
  * @param span      the voters and their source; it can cover more high watermarks than this answer does
- * @param below     the status of the record below the high watermark. LOST: it never was one, so the number is only an offset
+ * @param below     the status of the record below the high watermark. LOST only from {@link Watermarks#evenIfLost}
  * @param exposed   whether a leader's high watermark is proven to have passed that record
  * @param disputed  whether another quorum committed other records below it
  * @param bootstrap whether it lies within the first batch of a new cluster, which writes the voters to the log
@@ -31,6 +33,17 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         return below == Status.PROVEN && !exposed;
     }
 
+    /** What Kafka can have broken without a trace, if no firm proof shows as much of a high watermark that has this answer. */
+    public List<Assumption> assumptions(long highWatermark) {
+        List<Proof> proofs = branch.proofs().stream()
+            .filter(proof -> proof.endOffset() >= highWatermark && (proof.kind().exposed() || !exposed)).toList();
+        if (below != Status.PROVEN || proofs.stream().anyMatch(Proof::isFirm)) {
+            return List.of();
+        }
+        return proofs.stream().flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).distinct()
+            .sorted().toList();
+    }
+
     /** Node ids, ascending; empty if the voters are unknown. */
     public Optional<List<Integer>> ids() {
         return span.voters().map(set -> List.copyOf(set.ids()));
@@ -38,7 +51,7 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
 
     /** Whether the record of the voters is proven, or they are the known settings of a static quorum. */
     public boolean votersAreKnown() {
-        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN && below != Status.LOST;
+        return span.voters().isPresent() && span.status().orElse(Status.PROVEN) == Status.PROVEN;
     }
 
     /** Whether the cluster can never have other committed voters at this high watermark. */

@@ -72,8 +72,13 @@ public final class Watermarks {
         return answers;
     }
 
-    /** Empty beyond the end of the branch, and up to its fork. */
+    /** Empty beyond the end of the branch, up to its fork, and above a lost record, where there never was a high watermark. */
     public Optional<VoterAnswer> at(long highWatermark) {
+        return evenIfLost(highWatermark).filter(answer -> !isLost(answer));
+    }
+
+    /** What the records below a number say, for views of the log itself. The number may only be an offset. */
+    public Optional<VoterAnswer> evenIfLost(long highWatermark) {
         return Optional.ofNullable(spans.floorEntry(highWatermark)).map(Map.Entry::getValue)
             .filter(span -> highWatermark <= span.to())
             .map(span -> new VoterAnswer(branch, span, below(highWatermark), isExposed(highWatermark),
@@ -96,8 +101,7 @@ public final class Watermarks {
         long reached = branch.proofs().stream()
             .filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0 && proof.shownAt() < end)
             .mapToLong(Proof::endOffset).max().orElse(0);
-        return at(end).filter(latest -> latest.below() != Status.LOST).map(latest ->
-            new AnswerThen(reached, end, atOrOnMain(reached).filter(earliest -> reached > 0), latest));
+        return at(end).map(latest -> new AnswerThen(reached, end, atOrOnMain(reached).filter(earliest -> reached > 0), latest));
     }
 
     private Status below(long highWatermark) {
@@ -133,13 +137,13 @@ public final class Watermarks {
             .map(election -> election.voters().stream().map(VoterKey::id).sorted().toList());
     }
 
-    /** The highest high watermark; -1 if the branch has none. */
-    public long last() {
+    /** The number at the end of the branch; -1 if it has none. */
+    public long end() {
         return spans.isEmpty() ? -1 : spans.lastEntry().getValue().to();
     }
 
-    /** The answers, by the high watermark from which each holds until the next one or the {@link #last}. */
-    public NavigableMap<Long, VoterAnswer> answers() {
+    /** The numbers at which the answer can change. It holds until the next one or the {@link #end}. */
+    public NavigableSet<Long> borders() {
         // Whether a record is proven or lost can depend on the epochs and proofs of any branch.
         NavigableSet<Long> offsets = new TreeSet<>(List.of(firstVoters, cluster.provenEnd()));
         for (Branch any : cluster.branches()) {
@@ -149,43 +153,47 @@ public final class Watermarks {
             offsets.addAll(any.contradictions());
         }
         spans.keySet().forEach(first -> offsets.add(first - 1));
-        NavigableMap<Long, VoterAnswer> answers = new TreeMap<>();
-        for (long offset : offsets) {
-            at(offset + 1).filter(answer -> answers.isEmpty() || !answers.lastEntry().getValue().equals(answer))
-                .ifPresent(answer -> answers.put(offset + 1, answer));
-        }
-        return answers;
+        return offsets.stream().map(offset -> offset + 1).filter(first -> evenIfLost(first).isPresent())
+            .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The spans of the voters records. A branch that is lost from its fork on has only those of its own. */
     public List<VoterSpan> spans() {
-        return isLost() || branch.isMain() ? branch.spans() : cutSpans();
+        return beginsLost() || branch.isMain() ? branch.spans() : rows();
     }
 
-    /** The same for a list, in which a row ends where its status does. */
-    public List<VoterSpan> rows() {
-        return isLost() ? branch.spans() : cutSpans();
-    }
-
-    /** The row of one high watermark, if it can have been one. */
-    public Optional<VoterSpan> rowAt(long highWatermark) {
-        return at(highWatermark).filter(answer -> answer.below() != Status.LOST)
-            .flatMap(answer -> cutSpans().stream().filter(span -> highWatermark <= span.to()).findFirst());
-    }
-
-    private boolean isLost() {
-        return !spans.isEmpty() && below(spans.firstKey()) == Status.LOST;
-    }
-
-    private List<VoterSpan> cutSpans() {
-        NavigableMap<Long, VoterAnswer> rows = new TreeMap<>();
-        answers().forEach((first, answer) -> {
-            if (first == answer.span().from() || !rows.lastEntry().getValue().status().equals(answer.status())) {
-                rows.put(first, answer);
+    /** The same for a list, in which a row ends where its status does. Of the lost records, only voters records have a row. */
+    private List<VoterSpan> rows() {
+        List<VoterSpan> rows = new ArrayList<>();
+        NavigableSet<Long> borders = borders();
+        for (long first : borders) {
+            VoterAnswer answer = evenIfLost(first).orElseThrow();
+            if (isLost(answer) && !answer.span().status().equals(Optional.of(Status.LOST))) {
+                continue;
             }
-        });
-        return rows.entrySet().stream().map(row -> row.getValue().cut(row.getKey(),
-            Objects.requireNonNullElse(rows.higherKey(row.getKey()), last() + 1) - 1)).toList();
+            int end = rows.size() - 1;
+            boolean goesOn = end >= 0 && first > answer.span().from() && rows.get(end).to() == first - 1
+                && rows.get(end).status().equals(answer.status());
+            long next = Objects.requireNonNullElse(borders.higher(first), end() + 1);
+            rows.add(answer.cut(goesOn ? rows.remove(end).from() : first, next - 1));
+        }
+        return rows;
+    }
+
+    /** All rows, or that of one high watermark, if it can have been one. */
+    public List<VoterSpan> rows(OptionalLong asked) {
+        return rows().stream().filter(row -> asked.stream().allMatch(highWatermark -> row.from() <= highWatermark
+            && highWatermark <= row.to() && at(highWatermark).isPresent())).toList();
+    }
+
+    /** A log cannot be committed beyond a lost record, even if nothing excludes the later ones themselves. */
+    private boolean isLost(VoterAnswer answer) {
+        boolean followsLost = beginsLost() || answer.span().status().equals(Optional.of(Status.LOST));
+        return answer.below() == Status.LOST || answer.below() == Status.UNPROVEN && followsLost;
+    }
+
+    private boolean beginsLost() {
+        return !spans.isEmpty() && below(spans.firstKey()) == Status.LOST;
     }
 
     /** The last high watermark of a span below which the log is proven. */

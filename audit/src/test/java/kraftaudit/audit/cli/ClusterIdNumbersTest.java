@@ -97,6 +97,7 @@ class ClusterIdNumbersTest {
         }
         String text = Ran.run("audit", "--details", folder.toString()).flat() + Ran.run("audit", folder.toString()).flat();
         assertTrue(text.contains("cluster id " + ID + ", metadata.version 34 (4.5-IV0), in bootstrap.checkpoint"), text);
+        assertTrue(Ran.run("voters", folder.toString()).flat().contains("Cluster id check: passes as formatted"));
     }
 
     @ParameterizedTest

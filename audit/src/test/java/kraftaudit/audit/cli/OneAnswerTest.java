@@ -25,7 +25,6 @@ import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.answers.Description;
 import kraftaudit.audit.answers.QuorumSpan;
-import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Item;
@@ -91,7 +90,7 @@ class OneAnswerTest {
             List<CSVRecord> listed = Ran.run("voters", "--format", "csv", path.toString()).csv();
             Timeline timeline = Timeline.of(cluster, List.of());
             CaptureInput input = Pipe.load(List.of(path), Pipe.Settings.defaults());
-            for (QuorumSpan span : spans.stream().filter(any -> any.reached() != Status.LOST).toList()) {
+            for (QuorumSpan span : spans) {
                 for (long h = span.first(); h <= span.last(); h++) {
                     assertDescribeAgrees(cluster, span, h);
                     assertListAgrees(input, listed, span, h);
@@ -141,14 +140,14 @@ class OneAnswerTest {
         if (committed.containsKey(cluster.provenEnd())) {
             assertEquals(committed.get(cluster.provenEnd()), first.committedVoters().ids());
         }
-        if (!main.isEmpty() && main.get(main.size() - 1).last() == Describe.end(cluster.main().orElseThrow())
-            && first.kip1262().state() != Readiness.State.BROKEN && first.kip1262().state() != Readiness.State.UNKNOWN) {
-            assertEquals(first.kip1262().state() == Readiness.State.RECORDED ? ClusterIdSpan.Result.PASS
-                : ClusterIdSpan.Result.NOT_APPLICABLE, main.get(main.size() - 1).clusterIdCheck());
-        }
-        if (main.stream().anyMatch(span -> span.clusterIdCheck() == ClusterIdSpan.Result.FAIL)) {
-            assertEquals(Readiness.State.BROKEN, first.kip1262().state());
-        }
+        boolean fails = checks.stream().anyMatch(check -> check.result() == ClusterIdSpan.Result.FAIL);
+        ClusterIdSpan.Result atEnd = checks.isEmpty() ? ClusterIdSpan.Result.UNDECIDED : checks.get(checks.size() - 1).result();
+        assertEquals(fails ? ClusterIdSpan.Result.FAIL : atEnd, switch (first.kip1262().state()) {
+            case BROKEN -> ClusterIdSpan.Result.FAIL;
+            case UNKNOWN -> ClusterIdSpan.Result.UNDECIDED;
+            case RECORDED -> ClusterIdSpan.Result.PASS;
+            case NOT_NEEDED -> ClusterIdSpan.Result.NOT_APPLICABLE;
+        });
     }
 
     /** The status of the records, which is PROVEN too if they can only no longer be lost. */

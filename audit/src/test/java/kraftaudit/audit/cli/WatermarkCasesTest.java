@@ -12,13 +12,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.KraftAudit;
+import kraftaudit.audit.Auditing;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.written.Batches;
+import kraftaudit.written.Checkpoints;
 import kraftaudit.written.DataValues;
 import kraftaudit.written.Samples;
 import kraftaudit.written.WrittenLog;
@@ -107,6 +112,27 @@ class WatermarkCasesTest {
         assertEquals(expected, Ran.run("voters", "--format=json", sample).json().findValues("committedVoters").stream()
             .flatMap(JsonNode::valueStream).map(row -> Stream.of("highWatermarkFrom", "highWatermarkTo", "status", "votersOffset")
                 .map(field -> row.get(field).asText()).collect(Collectors.joining(" "))).toList());
+    }
+
+    /** No checksum covers the epoch of a batch. The proven records of epoch 2 exclude one of epoch 1 above them. */
+    @Test
+    void lostRecordsAtTheEndOfTheMainBranchHaveNoHighWatermarks() throws Exception {
+        Path log = Files.createDirectories(folder.resolve("node1/__cluster_metadata-0"));
+        String checkpoint = Checkpoints.name(100, 2);
+        Files.copy(Samples.folder("cluster-id-other-numbers").resolve(folder.relativize(log)).resolve(checkpoint),
+            log.resolve(checkpoint));
+        Files.write(log.resolve("00000000000000000100.log"), Batches.data(100, 1, Auditing.TIME, DataValues.noOp()));
+        try (KraftAudit audit = KraftAudit.read(folder)) {
+            CaptureHistory cluster = audit.clusters().get(0);
+            assertEquals(Status.LOST, cluster.status(100, 1));
+            assertEquals(100, audit.quorum(cluster).stream().mapToLong(QuorumSpan::last).max().orElseThrow());
+            assertEquals(List.of(), audit.quorum(cluster, 101));
+        }
+        for (String table : List.of("--table", "--details")) {
+            assertEquals(100, Ran.run("voters", table, "--format=csv", folder.toString()).csv().stream()
+                .mapToLong(row -> Long.parseLong(row.get("high_watermark_to"))).max().orElseThrow(), table);
+        }
+        assertEquals(List.of(), cells(folder, 101, "reached"));
     }
 
     @Test

@@ -57,7 +57,8 @@ public record QuorumMoment(long highWatermark, List<OnBranch> branches) {
 
     /** The state at a high watermark, without branches that do not reach it. */
     public static QuorumMoment of(CaptureHistory history, long highWatermark) {
-        return new QuorumMoment(highWatermark, Watermarks.at(history, highWatermark).stream()
+        return new QuorumMoment(highWatermark, history.branches().stream()
+            .flatMap(branch -> new Watermarks(history, branch).evenIfLost(highWatermark).stream())
             .map(answer -> of(history, answer, highWatermark)).toList());
     }
 

@@ -79,10 +79,6 @@ public final class BatchHeader {
         return bytes.getLong(at + BASE_TIMESTAMP_AT);
     }
 
-    static long maxTimestamp(ByteBuffer bytes, int at) {
-        return bytes.getLong(at + MAX_TIMESTAMP_AT);
-    }
-
     static long producerId(ByteBuffer bytes, int at) {
         return bytes.getLong(at + PRODUCER_ID_AT);
     }

@@ -1,0 +1,52 @@
+package kraftaudit.audit.quorum;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.answers.ClusterIdSpan.Result;
+import kraftaudit.audit.watermarks.UnnamedVoters;
+import kraftaudit.reader.capture.FileKind;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CheckpointFacts;
+import kraftaudit.replay.copy.LogState;
+
+/**
+ * The cluster id check at the end of the log. If it fails anywhere, it fails here too.
+ *
+ * @param level     the metadata.version; empty if it is unknown or none was set yet
+ * @param id        the recorded cluster id
+ * @param bootstrap the file that has both, if no node has run yet
+ */
+public record ClusterIdNow(Result result, Optional<Integer> level, Optional<String> id, Optional<CheckpointFacts> bootstrap) {
+    public static ClusterIdNow of(QuorumTable table) {
+        QuorumRow last = table.rows().get(table.rows().size() - 1);
+        ClusterIdNow now = bootstrap(table.cluster().cluster()).map(file -> formatted(table.cluster(), file))
+            .orElseGet(() -> new ClusterIdNow(last.clusterIdResult(), last.facts().flatMap(QuorumRow.Facts::level),
+                last.facts().flatMap(QuorumRow.Facts::clusterId), Optional.empty()));
+        return ClusterIdWords.fails(table) ? new ClusterIdNow(Result.FAIL, now.level, now.id, now.bootstrap) : now;
+    }
+
+    /** The first leader can still write a record that the file lacks. */
+    private static ClusterIdNow formatted(ClusterReport report, CheckpointFacts file) {
+        int level = file.features().get(LogState.METADATA_VERSION);
+        Optional<String> id = file.clusterIds().stream().findFirst();
+        Result result = Result.UNDECIDED;
+        if (level < report.analysis().profile().firstLevel()) {
+            result = Result.NOT_APPLICABLE;
+        } else if (id.isPresent() && UnnamedVoters.of(report.cluster()).isEmpty()) {
+            result = Result.PASS;
+        }
+        return new ClusterIdNow(result, Optional.of(level), id, Optional.of(file));
+    }
+
+    private static Optional<CheckpointFacts> bootstrap(CaptureHistory cluster) {
+        if (cluster.copies().stream().anyMatch(copy -> copy.scan().hadLog())) {
+            return Optional.empty();
+        }
+        Stream<CheckpointFacts> withoutLog = cluster.others().stream()
+            .filter(other -> other.scan().directory().one(FileKind.BROKER_CHECKPOINT).isEmpty())
+            .flatMap(other -> other.bootstraps().stream());
+        return Stream.concat(withoutLog, cluster.copies().stream().flatMap(copy -> copy.bootstraps().stream()))
+            .filter(file -> file.usable() && file.features().containsKey(LogState.METADATA_VERSION)).findFirst();
+    }
+}
