@@ -8,7 +8,6 @@ import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;
-import kraftaudit.reader.settings.Launch;
 
 /**
  * A variable that has no effect, because it is misspelt or has the prefix of another image.
@@ -20,8 +19,9 @@ record IgnoredVariable(String name, String meant) {
 
     /** Only those that resemble a setting which the node does not get in another way. */
     static List<IgnoredVariable> of(ServerSettings settings) {
-        return settings.launch().stream().flatMap(launch -> launch.ignored().stream().flatMap(name -> nearestKey(name)
-            .filter(key -> !settings.has(key)).map(key -> new IgnoredVariable(name, variable(launch, key))).stream())).toList();
+        return settings.launch().stream().flatMap(launch -> launch.ignored().stream()).flatMap(name -> nearestKey(name)
+            .filter(key -> !settings.has(key)).map(key -> "KAFKA_" + key.toUpperCase(Locale.ROOT).replace('.', '_'))
+            .filter(meant -> !meant.equals(name)).map(meant -> new IgnoredVariable(name, meant)).stream()).toList();
     }
 
     private static Optional<String> nearestKey(String variable) {
@@ -30,10 +30,5 @@ record IgnoredVariable(String name, String meant) {
             .filter(key -> Math.abs(key.length() - written.length()) <= MOST_TYPOS)
             .filter(key -> Suggestions.distance(key, written) <= MOST_TYPOS)
             .min(Comparator.comparingInt(key -> Suggestions.distance(key, written)));
-    }
-
-    private static String variable(Launch launch, String key) {
-        String prefix = launch.image() == Launch.Image.BITNAMI ? "KAFKA_CFG_" : "KAFKA_";
-        return prefix + key.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 }

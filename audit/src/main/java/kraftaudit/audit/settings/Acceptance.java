@@ -59,7 +59,9 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
 
     private static Acceptance of(Values values) {
         List<Stop> stops = new ArrayList<>(run(values, ValueChecks.of(values)));
-        values.settings().launch().ifPresent(launch -> launch.obstacles().forEach(obstacle -> stops.add(of(obstacle))));
+        for (String name : values.settings().launch().map(Launch::missing).orElse(List.of())) {
+            stops.add(Values.refusal(Refusal.Kind.SCRIPT, name, "its image's start script ends because " + name + " is not set"));
+        }
         if (values.settings().list("process.roles").isEmpty()) {
             stops.add(withoutRoles(values));
         } else {
@@ -85,24 +87,11 @@ public record Acceptance(List<Refusal> refusals, List<Doubt> doubts) {
         }
         caveats.gaps().forEach(gap -> all.add(new Doubt(Doubt.Kind.UNREAD, gap)));
         if (!caveats.unset().isEmpty()) {
-            all.add(new Doubt(Doubt.Kind.UNSET, English.and(caveats.unset())));
+            all.add(new Doubt(Doubt.Kind.UNREAD, "what the shell sets for " + English.and(caveats.unset())
+                + " (assumed to be unset)"));
         }
         doubts.stream().filter(doubt -> doubt.kind() != Doubt.Kind.LEFT_OUT || caveats.gaps().isEmpty()).forEach(all::add);
         return new Acceptance(caveats.mayBeRewritten() ? List.of() : refusals, all);
-    }
-
-    private static Stop of(Launch.Obstacle obstacle) {
-        String variable = obstacle.variable();
-        if (!obstacle.certain()) {
-            return Values.doubt(Doubt.Kind.SCRIPT, variable);
-        }
-        String cause = variable.equals("KAFKA_PORT") ? ", which Kubernetes does if there is a Service named kafka" : "";
-        String fault = switch (obstacle.fault()) {
-            case MISSING -> " is not set";
-            case SET -> " is set" + cause;
-            case NO_UUID -> " is not an id of 22 characters, as kafka-storage.sh random-uuid prints it";
-        };
-        return Values.refusal(Refusal.Kind.SCRIPT, variable, "its image's start script ends because " + variable + fault);
     }
 
     /** A plain file without roles can be an excerpt. */

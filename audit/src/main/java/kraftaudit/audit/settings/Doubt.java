@@ -8,14 +8,10 @@ package kraftaudit.audit.settings;
 public record Doubt(Kind kind, String key) {
     /** The most telling comes first. */
     public enum Kind {
-        /** The start script of some images ends because of the variable. */
-        SCRIPT,
         /** It has no roles, and is not a KRaft node. */
         ZOOKEEPER,
         /** Something that can change its settings was not read or not understood. The key names it. */
         UNREAD,
-        /** Compose takes these variables from the shell if they are set there. */
-        UNSET,
         /** Kafka 3.9.0 advertises a controller's listener as it is bound, and then refuses 0.0.0.0. */
         WILDCARD,
         /** Some of the releases that the node may run refuse the value. */
@@ -35,11 +31,8 @@ public record Doubt(Kind kind, String key) {
     /** What was not examined, as a noun phrase. */
     public String words() {
         return switch (kind) {
-            case SCRIPT -> "whether its image accepts " + key + " as it is (some tags of Apache's and Confluent's images "
-                + "refuse to start)";
             case ZOOKEEPER -> "most settings of nodes that run with ZooKeeper";
             case UNREAD -> key;
-            case UNSET -> "what the shell sets for " + key + " (assumed to be unset)";
             case WILDCARD -> "whether it runs Kafka 3.9.0, which refuses the controller's listener on 0.0.0.0 unless "
                 + "advertised.listeners has that listener too";
             case RELEASE -> "whether its release accepts " + key;

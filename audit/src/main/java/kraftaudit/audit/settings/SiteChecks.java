@@ -4,11 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import kraftaudit.audit.settings.Values.Check;
 import kraftaudit.audit.settings.Values.Stop;
-import kraftaudit.reader.settings.Jvm;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Network;
 import kraftaudit.reader.settings.Site;
@@ -16,7 +14,7 @@ import kraftaudit.reader.settings.Site;
 /** Settings with which a node fails to start because of what its container has, or lacks. */
 final class SiteChecks {
     static final List<Check> ALL = List.of(SiteChecks::boundHosts, SiteChecks::hostPorts, SiteChecks::volumes,
-        SiteChecks::logins, SiteChecks::keyStore, SiteChecks::heap, SiteChecks::jmxPort);
+        SiteChecks::logins, SiteChecks::keyStore, SiteChecks::heap);
 
     private static final Set<Network.Kind> FOREIGN = Set.of(Network.Kind.OTHER, Network.Kind.OTHER_NETWORK, Network.Kind.NO_POD,
         Network.Kind.OWN_SERVICE, Network.Kind.CLOSED_PORT);
@@ -26,10 +24,6 @@ final class SiteChecks {
 
     private static Site site(Values values) {
         return values.settings().launch().map(Launch::site).orElse(Site.UNKNOWN);
-    }
-
-    private static Jvm jvm(Values values) {
-        return values.settings().launch().map(Launch::jvm).orElse(Jvm.UNKNOWN);
     }
 
     private static boolean lacks(Values values, Launch.Credential credential) {
@@ -60,20 +54,8 @@ final class SiteChecks {
     }
 
     private static void heap(Values values) throws Stop {
-        UseChecks.require(!jvm(values).heapIsInverted(), "KAFKA_HEAP_OPTS",
+        UseChecks.require(values.settings().launch().filter(Launch::heapIsInverted).isEmpty(), "KAFKA_HEAP_OPTS",
             "Java does not start, because -Xms in KAFKA_HEAP_OPTS is larger than -Xmx");
-    }
-
-    /** The JVM opens that port before Kafka begins. */
-    private static void jmxPort(Values values) throws Stop {
-        OptionalInt port = jvm(values).jmxPort();
-        if (port.isEmpty()) {
-            return;
-        }
-        for (Listener listener : Listener.parse(values, Listener.BOUND)) {
-            UseChecks.require(listener.port() != port.getAsInt(), Listener.BOUND, "its listener " + Values.shown(listener.name())
-                + " cannot bind port " + listener.port() + ", because that is also its JMX port");
-        }
     }
 
     private static void volumes(Values values) throws Stop {

@@ -7,6 +7,7 @@ import static kraftaudit.audit.start.ContainerNode.name;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -80,14 +81,15 @@ final class ContainerChecks {
     private void outsideVolume() {
         Site site = container.site();
         List<Site.Volume> used = node.directories().stream().flatMap(directory -> site.volumeOf(directory).stream()).toList();
-        Optional<String> meant = site.volumes().stream().filter(volume -> !volume.readOnly())
+        Optional<Site.Volume> meant = site.volumes().stream().filter(volume -> !volume.readOnly())
             .filter(volume -> used.contains(volume) || FOR_DATA.matcher(volume.target()).matches()
-                && !FOR_OTHERS.matcher(volume.target()).matches()).map(Site.Volume::target).findFirst();
-        for (String directory : node.directories()) {
-            if (meant.isPresent() && directory.matches("/[^$]*") && site.volumeOf(directory).isEmpty()) {
-                container.add("N01", Effect.AT_RISK, "keeps data in " + directory + ", outside its volume at " + meant.get()
-                    + ", so that data is lost when the container is made anew", "Copy any data out of the container, and "
-                    + "then put the log directory on a volume.");
+                && !FOR_OTHERS.matcher(volume.target()).matches()).max(Comparator.comparing(Site.Volume::lasts));
+        for (String directory : meant.isPresent() ? node.directories() : List.<String>of()) {
+            boolean isKept = site.volumeOf(directory).filter(own -> own.lasts() || !meant.get().lasts()).isPresent();
+            if (directory.matches("/[^$]*") && !isKept) {
+                container.add("N01", Effect.AT_RISK, "keeps data in " + directory + ", outside its volume at "
+                    + meant.get().target() + ", so that data is lost when the container is made anew",
+                    "Copy any data out of the container, and then put the log directory on a volume.");
             }
         }
     }

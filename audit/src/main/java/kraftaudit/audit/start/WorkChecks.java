@@ -27,13 +27,14 @@ final class WorkChecks {
     static final String RULE = "N15";
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String TIERING = "remote.log.storage.system.enable";
+    /** Whose value counts was looked up in the sources of Kafka 3.9.1 and 4.3.1. */
     private static final Pattern TOPIC_DEFAULTS = Pattern.compile("num\\.partitions|default\\.replication\\.factor");
-    private static final Pattern READ_BY_CONTROLLERS = Pattern.compile(TOPIC_DEFAULTS + "|\\w+\\.\\w+\\.policy\\.class\\.name"
+    private static final Pattern READ_BY_CONTROLLERS = Pattern.compile("(create\\.topic|alter\\.config)\\.policy\\.class\\.name"
         + "|broker\\.session\\.timeout\\.ms|(auto\\.leader\\.rebalance|unclean\\.leader\\.election|delete\\.topic)\\.enable"
         + "|leader\\.imbalance\\.check\\.interval\\.seconds");
     private static final Pattern READ_BY_BROKERS = Pattern.compile("auto\\.create\\.topics\\.enable|broker\\.rack"
-        + "|(offsets|transaction\\.state\\.log|log\\.retention|log\\.cleaner|group|replica)\\..*|message\\.max\\.bytes"
-        + "|log\\.segment\\.bytes|log\\.cleanup\\.policy|compression\\.type");
+        + "|(offsets|transaction\\.state\\.log|log\\.retention|log\\.cleaner|replica)\\..*|message\\.max\\.bytes"
+        + "|log\\.segment\\.bytes|log\\.cleanup\\.policy|compression\\.type|group\\.initial\\.rebalance\\.delay\\.ms");
 
     private final Analysis analysis;
     private final ClusterSettings settings;
@@ -81,6 +82,7 @@ final class WorkChecks {
         }
         checks.heartbeats();
         checks.onBothRoles();
+        checks.onWrongRole(TOPIC_DEFAULTS, checks.settings.controllers(), "controller");
         checks.onWrongRole(READ_BY_CONTROLLERS, checks.settings.controllers(), "controller");
         checks.onWrongRole(READ_BY_BROKERS, checks.settings.brokers(), "broker");
         return checks.found;
@@ -196,8 +198,8 @@ final class WorkChecks {
             return;
         }
         List<Integer> having = ids(where(others, node -> misplaced.stream().anyMatch(node.given()::has)));
-        String effect = misplaced.stream().anyMatch(TOPIC_DEFAULTS.asMatchPredicate())
-            ? "a topic that a client creates without its own values gets the controller's" : "only a " + role + " reads that";
+        String effect = keys == TOPIC_DEFAULTS ? "a topic that a client creates without its own values gets the controller's"
+            : "it is the " + role + "'s value that counts";
         boolean costsReplicas = misplaced.contains("default.replication.factor") && analysis.last().offset() < 0;
         add(costsReplicas ? Effect.AT_RISK : Effect.NOTE, readers, "only " + Names.nodes("node", having)
             + Names.verb(having.size(), "sets", "set") + " " + English.and(misplaced) + ", but " + effect,

@@ -106,9 +106,9 @@ class DeploymentMistakesTest {
         "SPARE: x | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m | -Xms in KAFKA_HEAP_OPTS is larger than -Xmx",
         "SPARE: x | KAFKA_HEAP_OPTS: -Xmx1m -Xms1024M -Xmx1g | " + STARTS,
         "SPARE: x | KAFKA_HEAP_OPTS: -Xms1G -Xmx512m\\n      KAFKA_OPTS: -Xmx2g | " + STARTS,
-        "SPARE: x | KAFKA_JMX_PORT: 9093 | QUORUM cannot bind port 9093, because that is also its JMX port",
-        "SPARE: x | JMX_PORT: 9092 | also its JMX port",
-        "SPARE: x | JMX_PORT: 9092\\n      KAFKA_JMX_PORT: 9101 | " + STARTS,
+        "SPARE: x | KAFKA_JMX_PORT: 9093 | whether its image starts with KAFKA_JMX_PORT",
+        "SPARE: x | JMX_PORT: 9092 | whether its image starts with JMX_PORT",
+        "SPARE: x | KAFKA_JMX_PORT: 9101 | " + STARTS,
         "VOTERS: 1@k1:9093,2@k2:9093,3@ | BOOTSTRAP_SERVERS: k1:9093, | KAFKA_CONTROLLER_QUORUM_VOTERS is not set",
         "KAFKA_PROCESS_ROLES: broker,controller | KAFKA_ZOOKEEPER_CONNECT: z:2181 | process.roles is not set"})
     void inCompose(String sound, String changed, String words) throws IOException {
@@ -154,14 +154,6 @@ class DeploymentMistakesTest {
         String said = said(MANIFESTS.replace("        env:", "        readinessProbe: {tcpSocket: {port: 9092}}\n        env:")
             .replace("replicas: 2", "replicas: 1").replaceAll("'0@.*'", "'0@" + host + ":9093'"));
         assertEquals(waits, said.contains("publishNotReadyAddresses"), said);
-    }
-
-    /** StorageTool of 3.6 calls Uuid.fromString, and that of 3.7 takes the text as it is. */
-    @ParameterizedTest
-    @CsvSource({"7.6.1, CLUSTER_ID is not an id of 22 characters", "7.7.0, " + STARTS})
-    void aClusterIdWithDashes(String tag, String words) throws IOException {
-        check(COMPOSE.replace("apache/kafka:4.0.0", "confluentinc/cp-kafka:" + tag), "kRaftAuditSampleClust0",
-            "550e8400-e29b-41d4-a716-446655440000", words);
     }
 
     @Test

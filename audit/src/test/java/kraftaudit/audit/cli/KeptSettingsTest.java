@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -101,9 +102,10 @@ class KeptSettingsTest {
                 assertTrue(plain.get(0).contains(mistake.getValue()), mistake + ": " + plain);
                 for (KeptForm form : KeptForm.values()) {
                     List<String> kept = answer(form, nodes);
-                    // An env file does not name its image, and Bitnami's script, which can add what is missing, is not known.
-                    boolean isOpen = form == KeptForm.COMPOSE_BITNAMI || mistake.getValue().equals(STARTS)
-                        && List.of(KeptForm.ENV, KeptForm.EXPORT, KeptForm.ENVIRON).contains(form);
+                    // An env file does not name its image, and Bitnami's and Confluent's scripts are not known.
+                    boolean isOpen = form == KeptForm.COMPOSE_BITNAMI || form == KeptForm.COMPOSE_CONFLUENT
+                        || mistake.getValue().equals(STARTS)
+                            && List.of(KeptForm.ENV, KeptForm.EXPORT, KeptForm.ENVIRON).contains(form);
                     if (isOpen) {
                         assertTrue(kept.get(0).startsWith(UNKNOWN) || !kept.get(0).startsWith(STARTS)
                             && kept.get(0).equals(plain.get(0)), form + " with " + mistake + ": " + kept);
@@ -136,17 +138,17 @@ class KeptSettingsTest {
         "environment:\\n      CLUSTER_ID: kRaftAuditSampleClust0\\n      KAFKA_NODE_ID: 1"
             + " | command: export KAFKA_NODE_ID=1; /etc/kafka/docker/run\\n    environment: | " + UNKNOWN,
         "apache/kafka:4.0.0\\n    environment:\\n      CLUSTER_ID | confluentinc/cp-kafka:7.9.0\\n    environment:\\n      ID"
-            + " | start script ends because CLUSTER_ID is not set"})
+            + " | whether its image starts without CLUSTER_ID"})
     void aComposeFileIsReadAsComposeAndTheImageReadIt(String sound, String changed, String words) throws IOException {
         String said = said("compose.yaml", NODE.replace(sound.replace("\\n", "\n"), changed.replace("\\n", "\n")));
         assertTrue(said.contains(words), said);
     }
 
     @Test
-    void aServiceNamedKafkaEndsOnlyConfluentsImage() throws IOException {
-        assertTrue(said("pod.yaml", POD).contains("start script ends because KAFKA_PORT is set"));
-        assertTrue(said("pod.yaml", POD + "  enableServiceLinks: false").startsWith(UNKNOWN));
-        assertTrue(said("pod.yaml", POD.replace("confluentinc/cp-kafka:7.9.0", "apache/kafka:3.9.0")).startsWith(UNKNOWN));
+    void aServiceNamedKafkaMayEndOnlyConfluentsImage() throws IOException {
+        assertTrue(said("pod.yaml", POD).contains("whether its image starts with KAFKA_PORT"));
+        assertFalse(said("pod.yaml", POD + "  enableServiceLinks: false").contains("KAFKA_PORT"));
+        assertFalse(said("pod.yaml", POD.replace("confluentinc/cp-kafka:7.9.0", "apache/kafka:3.9.0")).contains("KAFKA_PORT"));
     }
 
     @Test

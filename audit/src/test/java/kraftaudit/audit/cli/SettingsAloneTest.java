@@ -137,6 +137,9 @@ class SettingsAloneTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"apache/kafka:4.1.0 | '  restart: always' | NO_OBSTACLE | true | true",
         "apache/kafka:latest | '' | UNKNOWN | false | false", "confluentinc/cp-kafka:8.3.2 | '' | UNKNOWN | false | false",
+        "apache/kafka:4.0.99 | '' | UNKNOWN | false | false", "apache/kafka:4.1.0-own | '' | UNKNOWN | false | false",
+        "confluentinc/cp-kafka:7.9.0 | '' | UNKNOWN | false | false",
+        "example.org:5000/apache/kafka:4.1.0@sha256:ab | '' | NO_OBSTACLE | true | true",
         "apache/kafka:4.1.0 | '  volumes_from: [other]' | UNKNOWN | true | false",
         "apache/kafka:4.1.0 | '  command: sh /start' | UNKNOWN | false | false",
         "apache/kafka:4.1.0 | '  volumes: [./run:/etc/kafka/docker/run]' | UNKNOWN | false | false",
@@ -149,6 +152,67 @@ class SettingsAloneTest {
             .findWithTextLogsOrSettings(List.of(CaptureFinder.Given.inPlace(project))).others()).get(0).value().orElseThrow();
         assertEquals(List.of(knowsValue, knowsDefault),
             List.of(settings.wholeValue("num.io.threads").isPresent(), settings.leavesAtDefault("min.insync.replicas")));
+    }
+
+    /** {@code docker-compose config} 5.5.1 refuses those that are UNKNOWN. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"volumes: [d:/x] | UNKNOWN", "volumes: [d:/x]\\nvolumes: {d: } | NO_OBSTACLE",
+        "networks: [n] | UNKNOWN", "networks: [default] | NO_OBSTACLE", "configs: [c] | UNKNOWN", "depends_on: [z] | UNKNOWN",
+        "depends_on: [z]\\n z: {image: z} | NO_OBSTACLE"})
+    void aProjectThatUsesWhatItDoesNotDefine(String more, String answer) throws IOException {
+        assertEquals(answer, answer(Map.of("compose.yaml", single("apache/kafka:4.1.0", "  " + more))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"/d/logs | volumes: [./d:/d] | NO_OBSTACLE", "/d/logs | tmpfs: [/d] | NO_OBSTACLE",
+        "/data/logs | volumes: [./d:/data]\\n  tmpfs: [/data/logs] | IMPAIRED",
+        "/var/lib/kafka/data | volumes: [./d:/var/lib/kafka] | UNKNOWN",
+        "/var/lib/kafka/logs | volumes: [./d:/var/lib/kafka] | NO_OBSTACLE",
+        "/var/lib/kafka/data | volumes: [./d:/var/lib/kafka/data] | NO_OBSTACLE"})
+    void anotherMountCanHideTheVolume(String directory, String mounts, String answer) throws IOException {
+        assertEquals(answer, answer(Map.of("compose.yaml",
+            single("apache/kafka:4.1.0", "   KAFKA_LOG_DIRS: " + directory + "\n  " + mounts))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"x | x | NO_OBSTACLE", "dnsPolicy: ClusterFirst | dnsPolicy: Default | UNKNOWN",
+        "dnsPolicy: ClusterFirst | runtimeClassName: r | UNKNOWN", "{name: d, hostPath | {name: e, hostPath | UNKNOWN",
+        "dnsPolicy: ClusterFirst | initContainers: [{volumeMounts: [{name: d}]}] | UNKNOWN",
+        "dnsPolicy: ClusterFirst | initContainers: [{name: d}] | NO_OBSTACLE", "Filesystem: false | Filesystem: true | UNKNOWN",
+        "kind: Secret | kind: NetworkPolicy | UNKNOWN", "kind: Secret | kind: Kafka | UNKNOWN",
+        "mountPath: /cache | mountPath: /data/logs | IMPAIRED"})
+    void whatAPodHasBesideItsVariables(String sound, String changed, String answer) throws IOException {
+        String pod = """
+            kind: Secret
+            ---
+            kind: Pod
+            metadata: {name: k}
+            spec:
+              dnsPolicy: ClusterFirst
+              volumes: [{name: d, hostPath: {path: /d}}, {name: t, emptyDir: {}}]
+              containers:
+              - image: apache/kafka:4.1.0
+                securityContext: {readOnlyRootFilesystem: false}
+                volumeMounts: [{name: d, mountPath: /data}, {name: t, mountPath: /cache}]
+                env: [%s, {name: KAFKA_LOG_DIRS, value: /data/logs}]
+            """.formatted(env());
+        assertEquals(answer, answer(Map.of("pod.yaml", pod.replace(sound, changed))));
+    }
+
+    @Test
+    void listenersThatAnImageMayDeriveAreUnknown() throws IOException {
+        assertEquals("UNKNOWN", answer(Map.of("compose.yaml", single("apache/kafka:4.1.0", "").replace("KAFKA_LISTENERS", "A"))));
+    }
+
+    @Test
+    void aPasswordIsNoMisspeltVariable() throws IOException {
+        JsonNode document = audit(write(Map.of("compose.yaml", single("apache/kafka:4.1.0", "   KAFKA_SSL_KEY_PASSWORD: x"))));
+        assertEquals(List.of(), document.findValuesAsText("rule").stream().filter("N13"::equals).toList());
+    }
+
+    private static String env() {
+        return SOUND.entrySet().stream().map(one -> "{name: KAFKA_" + one.getKey() + ", value: '" + one.getValue() + "'}")
+            .collect(Collectors.joining(", ")).replace("k:", "localhost:");
     }
 
     @Test
@@ -172,18 +236,19 @@ class SettingsAloneTest {
     @ParameterizedTest
     @CsvSource({"a, a, IMPAIRED", "a, b, NO_OBSTACLE"})
     void joinedOutputsOfKubectlKeepTheirNamespaces(String first, String second, String answer) throws IOException {
-        String env = SOUND.entrySet().stream().map(one -> "{name: KAFKA_" + one.getKey() + ", value: '" + one.getValue() + "'}")
-            .collect(Collectors.joining(", ")).replace("k:", "localhost:");
         String list = "apiVersion: v1\nitems:\n- kind: Pod\n  metadata: {name: %s, namespace: %s}\n"
-            + "  spec: {containers: [{image: 'apache/kafka:4.1.0', env: [" + env + "]}]}\nkind: List\n";
+            + "  spec: {containers: [{image: 'apache/kafka:4.1.0', env: [" + env() + "]}]}\nkind: List\n";
         JsonNode document = audit(write(Map.of("all.yaml", list.formatted("x", first) + list.formatted("y", second))));
         assertEquals(List.of(2, answer), List.of(document.get("nodes").size(), document.get("answer").asText()));
+        document = audit(write(Map.of("all.yaml", list.formatted("x", "a") + list.formatted("x", "b"))));
+        assertEquals(List.of("all.yaml (a/x)", "all.yaml (b/x)"), document.findValuesAsText("source"));
     }
 
     @ParameterizedTest
     @CsvSource({"localhost, '', '', N01 IRREGULAR", "c, '', '', ''",
         "c, '', advertised.listeners=PLAINTEXT://c:9002, N01 IRREGULAR",
         "c, '', default.replication.factor=2, N15 IRREGULAR", "c, '', num.partitions=6, N15 NOTE", "c, '', num.partitions=1, ''",
+        "c, group.consumer.max.session.timeout.ms=70000, '', ''", "c, '', delete.topic.enable=false, N15 NOTE",
         "c, num.partitions=6, num.partitions=6, ''", "c, auto.create.topics.enable=false, '', N15 NOTE"})
     void aSharedDirectoryAndSettingsOnTheWrongRole(String host, String ofController, String ofBroker, String expected)
         throws IOException {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.deployment.Interpolation.Value;
 import kraftaudit.reader.settings.Network;
+import kraftaudit.reader.settings.Shape;
 import kraftaudit.reader.settings.Site;
 
 /** What {@code docker compose} makes of a file, with the .env and the override file beside it. */
@@ -65,6 +66,21 @@ final class ComposeProject {
             services.values().forEach(service -> service.cover(notGiven(override.get())));
         }
         dotEnv.filter(path -> !knowsVariables).ifPresent(path -> gaps.add(notGiven(path)));
+        services.values().stream().flatMap(this::undefined).filter(name -> !name.contains(Shape.UNKNOWN)).findFirst()
+            .ifPresent(name -> gaps.add("whether Compose accepts the project, which uses " + Container.shown(name)
+                + " and does not define it"));
+    }
+
+    private Stream<String> undefined(ComposeService service) {
+        Stream<String> mounted = service.mounts.values().stream()
+            .filter(mount -> mount.type().matches("volume|configs") && mount.source().matches("[\\w.-]+"))
+            .filter(mount -> !shared.path(mount.key()).has(mount.source())).map(ComposeService.Mount::source);
+        Stream<String> networks = service.spec.path("networks").propertyStream().map(Map.Entry::getKey)
+            .filter(name -> !name.equals("default") && !shared.path("networks").has(name));
+        Stream<String> others = service.spec.path("depends_on").propertyStream()
+            .filter(other -> other.getValue().path("required").asBoolean(true)).map(Map.Entry::getKey)
+            .filter(name -> !services.containsKey(name));
+        return Stream.of(mounted, networks, others).flatMap(names -> names);
     }
 
     static boolean hasDefaultName(String name) {
@@ -218,7 +234,8 @@ final class ComposeProject {
         Map<Integer, Integer> published = new HashMap<>();
         ComposeNetwork.published(service).forEach(port -> published.putIfAbsent(port.outside(), port.inside()));
         List<Site.Volume> volumes = service.mounts.values().stream().filter(mount -> !isPlaced)
-            .map(mount -> new Site.Volume(mount.target(), storage(mount), mount.readOnly())).toList();
+            .map(mount -> new Site.Volume(mount.target(), storage(mount), mount.readOnly(), !mount.type().equals("tmpfs")))
+            .toList();
         boolean isOpen = !gaps.isEmpty()
             || shared.path("networks").valueStream().anyMatch(joint -> joint.has("external") || joint.has("name"));
         return new Site(file.name(), service.profiles(), network, volumes, published,

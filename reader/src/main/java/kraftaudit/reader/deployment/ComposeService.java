@@ -26,9 +26,9 @@ final class ComposeService {
         "domainname");
     /** The keys that decide what it runs and who reaches it, and that are merged as they are. */
     private static final Set<String> MERGED = Set.of("image", "build", "entrypoint", "command", "scale", "deploy", "profiles",
-        "networks", "hostname", "container_name");
+        "networks", "depends_on", "hostname", "container_name");
     /** The keys that change nothing that is checked. Any key that is in none of the lists, and is not read below, is a gap. */
-    private static final Pattern HARMLESS = Pattern.compile("x-.*|!.*|extends|depends_on|restart|healthcheck|labels|annotations"
+    private static final Pattern HARMLESS = Pattern.compile("x-.*|!.*|extends|restart|healthcheck|labels|annotations"
         + "|logging|expose|ulimits|(mem|memswap|cpu|oom|stop|cap)_\\w+|cpus|cpuset|shm_size|pids_limit|platform|pull_policy|user"
         + "|group_add|privileged|security_opt|sysctls|init|tty|stdin_open|attach|working_dir|secrets|develop");
     private static final int DEEPEST = 64;
@@ -125,7 +125,7 @@ final class ComposeService {
             spec.set(key, filled(value));
         } else if (MERGED.contains(key) || OTHER_NAMES.contains(key)) {
             JsonNode given = filled(value);
-            if (key.equals("networks") && given.isArray()) {
+            if (key.matches("networks|depends_on") && given.isArray()) {
                 given.forEach(name -> spec.withObjectProperty(key).putIfAbsent(name.asText(), spec.nullNode()));
             } else {
                 spec.set(key, Documents.merged(spec.path(key), given));

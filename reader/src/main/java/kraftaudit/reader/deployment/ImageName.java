@@ -11,7 +11,7 @@ import kraftaudit.reader.settings.Launch.Image;
  * What the name of an image tells.
  *
  * @param release that of Kafka, such as {@code 3.9} or {@code 3.9.1}
- * @param facts   empty unless the start script of this tag is known
+ * @param facts   those of its tag, and those of its image without tags. Without an image, all that have no tags
  */
 record ImageName(Image image, Optional<String> release, List<ImageFact> facts) {
     private static final Pattern NAME = Pattern.compile("(?:[^/]+/)*?([\\w-]+/[\\w-]+)(?::([0-9])\\.([0-9])\\b(\\.[0-9]+)?)?"
@@ -28,27 +28,22 @@ record ImageName(Image image, Optional<String> release, List<ImageFact> facts) {
             case "bitnami/kafka", "bitnamilegacy/kafka", "bitnamisecure/kafka" -> Image.BITNAMI;
             default -> Image.OTHER;
         };
+        String tag = image == Image.OTHER ? "" : name.replaceFirst("@.*", "").replaceFirst(".*:", "");
+        List<ImageFact> facts = ImageFact.ALL.stream().filter(fact -> fact.image() == image || name.isEmpty())
+            .filter(fact -> fact.tags().isEmpty() || fact.tags().contains(tag)).toList();
         if (image == Image.OTHER || parts.group(2) == null) {
-            return new ImageName(name.isEmpty() ? Image.UNSTATED : image, Optional.empty(), List.of());
+            return new ImageName(name.isEmpty() ? Image.UNSTATED : image, Optional.empty(), facts);
         }
-        String tag = parts.group(2) + "." + parts.group(3);
         String release = image == Image.CONFLUENT ? Integer.parseInt(parts.group(2)) - CONFLUENT_AHEAD + "." + parts.group(3)
-            : tag + Objects.requireNonNullElse(parts.group(4), "");
-        return new ImageName(image, Optional.of(release), ImageFact.ALL.stream()
-            .filter(fact -> fact.image() == image && fact.firstTag().compareTo(tag) <= 0 && tag.compareTo(fact.lastTag()) <= 0)
-            .toList());
+            : parts.group(2) + "." + parts.group(3) + Objects.requireNonNullElse(parts.group(4), "");
+        return new ImageName(image, Optional.of(release), facts);
     }
 
     boolean hasKnownScript() {
-        return !facts.isEmpty();
+        return !subjects(ImageFact.Claim.READS).isEmpty();
     }
 
     List<String> subjects(ImageFact.Claim claim) {
         return facts.stream().filter(fact -> fact.claim() == claim).flatMap(fact -> fact.subjects().stream()).toList();
-    }
-
-    /** False if the release is unknown. */
-    boolean isBefore(String other) {
-        return release.filter(own -> own.compareTo(other) < 0).isPresent();
     }
 }

@@ -15,7 +15,8 @@ import kraftaudit.reader.settings.Shape;
  * without a default is probably meant to come from there, so it is unknown, and not empty.
  */
 final class Interpolation {
-    private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\$|([A-Za-z_]\\w*+)|\\{([A-Za-z_]\\w*+)(}|:?[-+?]))");
+    private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\$|([A-Za-z_]\\w*+)|\\{([A-Za-z_]\\w*+)(}|:?[-+?])"
+        + "|\\{(?!}))");
     private static final Pattern ASSIGNMENT = Pattern.compile("\\s*+(?:#.*+|(?:export[ \\t]++)?([\\w.\\[\\]-]++)[ \\t]*+"
         + "(?:([=:])[ \\t]*+|(?=\\r?\\n))|\\z)");
     private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
@@ -57,6 +58,9 @@ final class Interpolation {
             filled.append(text, at, reference.start());
             at = reference.end();
             String name = reference.group(1) != null ? reference.group(1) : reference.group(2);
+            if (reference.group().equals("${")) {
+                throw new NotReadable("a ${ that begins no variable, which Compose refuses; write $${ to pass it on");
+            }
             if (name == null) {
                 filled.append('$');
                 continue;

@@ -121,19 +121,16 @@ final class Manifests {
             if (!pod.path("enableServiceLinks").asText().equals("false") && hasServiceNamedKafka(workload)) {
                 variables.putIfAbsent("KAFKA_PORT", "tcp://address");
             }
-            if (hasOtherNames(pod)) {
-                gaps.add("where its addresses lead, because of hostNetwork or hostAliases");
-            }
-            nodes.add(StartScript.run(new Container(workload.name(), image, variables, script, mounts, Set.of(),
-                Math.max(1, workload.tree().at("/spec/replicas").asInt(1)), site(workload, pod, each),
+            gaps.addAll(PodSpec.gaps(workload.tree(), each));
+            around(workload).otherKinds().forEach(kind -> gaps.add("what the " + Container.shown(kind) + " beside it does"));
+            boolean hasNamesake = byName.get(workload.name()).stream().anyMatch(other -> !other.isInNamespaceOf(workload));
+            String name = hasNamesake ? workload.namespace() + "/" + workload.name() : workload.name();
+            nodes.add(StartScript.run(new Container(name, image, variables, script, mounts, Set.of(),
+                Math.max(1, workload.tree().at("/spec/replicas").asInt(1)), site(workload, each),
                 new Container.Origin(sources.stream().map(Resource::file).distinct().toList(), gaps, hasUnseen, Map.of()))));
             referenced.addAll(sources);
         }
         return nodes;
-    }
-
-    private static boolean hasOtherNames(JsonNode pod) {
-        return pod.path("hostNetwork").asBoolean() || pod.has("hostAliases");
     }
 
     /** Those of its namespace. */
@@ -168,27 +165,24 @@ final class Manifests {
     }
 
     /** Two workloads of one name are alternatives, and then only what is in the same file belongs to each. */
-    private Site site(Resource workload, JsonNode pod, JsonNode container) {
+    private String scope(Resource workload) {
         boolean hasAlternative = named(workload.name(), workload).anyMatch(other -> other != workload
             && other.folder().equals(workload.folder()) && PodNetwork.pod(other.tree()).path("spec").has("containers"));
-        String scope = hasAlternative ? workload.file() : workload.folder() + ".";
-        PodNetwork.Around around = surroundings.computeIfAbsent(List.of(scope, workload.namespace()), key ->
-            PodNetwork.Around.of(resources.stream().filter(workload::isInNamespaceOf)
-                .filter(other -> hasAlternative ? other.file().equals(scope) : other.folder().equals(workload.folder()))
-                .map(Resource::tree).toList()));
-        List<Site.Volume> volumes = Documents.elements(container.path("volumeMounts")).stream()
-            .map(mount -> new Site.Volume(mount.path("mountPath").asText(), claim(workload, pod, mount),
-                mount.path("readOnly").asBoolean())).toList();
-        PodNetwork network = new PodNetwork(workload.tree(), around);
-        return new Site(scope, workload.namespace().isEmpty() ? Set.of() : Set.of(workload.namespace()),
-            hasOtherNames(pod) ? Network.UNKNOWN : network, volumes, Map.of(), Set.of(), false, network.gate(container));
+        return hasAlternative ? workload.file() : workload.folder() + ".";
     }
 
-    private static Optional<String> claim(Resource workload, JsonNode pod, JsonNode mount) {
-        return Documents.elements(pod.path("volumes")).stream()
-            .filter(volume -> volume.path("name").equals(mount.path("name")) && !mount.has("subPathExpr"))
-            .map(volume -> volume.at("/persistentVolumeClaim/claimName").asText()).filter(name -> !name.isEmpty()).findFirst()
-            .map(name -> workload.tree().at("/metadata/namespace").asText() + "/" + name + "/" + mount.path("subPath").asText());
+    private PodNetwork.Around around(Resource workload) {
+        String scope = scope(workload);
+        return surroundings.computeIfAbsent(List.of(scope, workload.namespace()), key ->
+            PodNetwork.Around.of(resources.stream().filter(other -> workload.isInNamespaceOf(other) || other.is("Kafka"))
+                .filter(other -> scope.equals(other.file()) || scope.equals(other.folder() + ".")).map(Resource::tree).toList()));
+    }
+
+    private Site site(Resource workload, JsonNode container) {
+        PodNetwork network = new PodNetwork(workload.tree(), around(workload));
+        return new Site(scope(workload), workload.namespace().isEmpty() ? Set.of() : Set.of(workload.namespace()),
+            PodSpec.hasOtherNames(workload.tree()) ? Network.UNKNOWN : network, PodSpec.volumes(workload.tree(), container),
+            Map.of(), Set.of(), false, network.gate(container));
     }
 
     /** Kubernetes gives each pod variables for every Service that has an address. */

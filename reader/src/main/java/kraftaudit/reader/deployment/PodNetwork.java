@@ -22,17 +22,24 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
     private static final Pattern QUALIFIED = Pattern.compile("(.+)\\.([^.]+)\\.svc(\\..*)?");
     private static final Pattern TOOL = Pattern.compile("[^|;]*--bootstrap-server[ "
         + "=](?:localhost|127\\.0\\.0\\.1):([0-9]{1,5})[^|;]*");
+    /** The kinds that are read, or that change nothing that is checked. */
+    private static final Pattern UNDERSTOOD = Pattern.compile("|Pod|\\w*(Set|Job)|Deployment|Service(Account)?|ConfigMap|Secret"
+        + "|Namespace|PersistentVolume(Claim)?|StorageClass|\\w*Role(Binding)?|PodDisruptionBudget|Ingress|\\w+Monitor|Event");
 
     /**
-     * @param services by their names
-     * @param hasPods  for each Service that was looked up, whether it selects any workload
+     * @param services   by their names
+     * @param hasPods    for each Service that was looked up, whether it selects any workload
+     * @param otherKinds the first few that are not understood, such as NetworkPolicy
      */
-    record Around(Map<String, List<JsonNode>> services, List<JsonNode> workloads, Map<JsonNode, Boolean> hasPods) {
+    record Around(Map<String, List<JsonNode>> services, List<JsonNode> workloads, Map<JsonNode, Boolean> hasPods,
+        List<String> otherKinds) {
         static Around of(List<JsonNode> objects) {
             return new Around(objects.stream().filter(object -> is("Service", object))
                 .collect(Collectors.groupingBy(PodNetwork::name)),
                 objects.stream().filter(object -> pod(object).at("/spec/containers").isArray()).toList(),
-                Collections.synchronizedMap(new IdentityHashMap<>()));
+                Collections.synchronizedMap(new IdentityHashMap<>()),
+                objects.stream().map(object -> object.path("kind").asText()).filter(kind -> !UNDERSTOOD.matcher(kind).matches())
+                    .distinct().limit(3).toList());
         }
     }
 
@@ -171,7 +178,8 @@ record PodNetwork(JsonNode workload, Around around) implements Network {
         JsonNode probe = container.path("readinessProbe");
         Matcher tool = TOOL.matcher(Documents.words(probe.at("/exec/command")));
         // Earlier releases may open their ports before they have a quorum.
-        boolean opensEarly = ImageName.of(container.path("image").asText()).isBefore("3.6");
+        boolean opensEarly = ImageName.of(container.path("image").asText()).release()
+            .filter(release -> release.compareTo("3.6") < 0).isPresent();
         int port = opensEarly ? 0 : number(probe.at("/tcpSocket/port"));
         if (tool.matches()) {
             port = Integer.parseInt(tool.group(1));

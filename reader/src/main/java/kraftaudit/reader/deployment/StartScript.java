@@ -17,17 +17,13 @@ import kraftaudit.reader.deployment.ImageFact.Claim;
 import kraftaudit.reader.settings.Caveats;
 import kraftaudit.reader.settings.Definition;
 import kraftaudit.reader.settings.Definitions;
-import kraftaudit.reader.settings.Jvm;
 import kraftaudit.reader.settings.Launch;
 import kraftaudit.reader.settings.Launch.Credential;
-import kraftaudit.reader.settings.Launch.Fault;
 import kraftaudit.reader.settings.Launch.Image;
-import kraftaudit.reader.settings.Launch.Obstacle;
 import kraftaudit.reader.settings.Shape;
 
 /** What the start script of an image makes of a container's variables. Without a known script, only the values that are set. */
 final class StartScript {
-    private static final Pattern UUID = Pattern.compile("[\\w-]{22}(==)?");
     private static final String PREFIX = "KAFKA_";
     private static final String OTHER_PREFIX = "KAFKA_CFG_";
     private static final String ROLES = "process.roles";
@@ -79,8 +75,8 @@ final class StartScript {
     }
 
     private long definedWith(String start) {
-        return variables.keySet().stream().filter(variable -> variable.startsWith(start))
-            .filter(variable -> DEFINED.contains(key(variable, start))).count();
+        return variables.keySet().stream().filter(variable -> variable.startsWith(PREFIX) && DEFINED.contains(key(variable)))
+            .filter(variable -> variable.startsWith(OTHER_PREFIX) == start.equals(OTHER_PREFIX)).count();
     }
 
     private Described run() {
@@ -100,14 +96,17 @@ final class StartScript {
         boolean isComplete = isComplete(isEnvFile, file.isPresent());
         boolean whole = isKnown && isComplete && gaps.size() == gapsWithoutFile && !container.origin().hasUnseen();
         if (isKnown) {
-            addWhatTheScriptDerives(whole);
+            hideWhatMayBeDerived();
         }
+        hiddenVolume();
         boolean onlyVariables = whole && file.isEmpty();
+        List<String> missing = hasOwnScript ? List.of() : checkVariables(onlyVariables);
         Image image = name.image() == Image.UNSTATED && !isEnvFile ? Image.BITNAMI : name.image();
         Launch launch = new Launch(container.name(), image, name.release(), whole, files, container.hosts(), container.replicas(),
-            whole ? clusterId() : Optional.empty(), isKnown ? obstacles(whole, onlyVariables) : List.of(), container.site(),
+            whole ? clusterId() : Optional.empty(), missing, container.site(),
             onlyVariables && !isEnvFile ? lacking() : Set.of(), isKnown && !isEnvFile ? ignored() : List.of(),
-            whole ? JvmOptions.of(container.image(), variables) : Jvm.UNKNOWN, caveats(isKnown, hasOwnScript));
+            whole && !container.image().contains("kafka-native") && HeapOptions.isInverted(variables),
+            caveats(isKnown, hasOwnScript));
         return new Described(file.orElse(""), settings, launch);
     }
 
@@ -138,11 +137,7 @@ final class StartScript {
     }
 
     private static String key(String variable) {
-        return key(variable, variable.startsWith(OTHER_PREFIX) ? OTHER_PREFIX : PREFIX);
-    }
-
-    private static String key(String variable, String start) {
-        return variable.substring(start.length()).toLowerCase(Locale.ROOT).replace('_', '.').replace("...", "-")
+        return variable.replaceFirst("^KAFKA_(CFG_)?", "").toLowerCase(Locale.ROOT).replace('_', '.').replace("...", "-")
             .replace("..", "_");
     }
 
@@ -184,20 +179,22 @@ final class StartScript {
         return true;
     }
 
-    private void addWhatTheScriptDerives(boolean whole) {
-        boolean isOnlyController = "controller".equals(settings.get(ROLES));
-        if (isOnlyController) {
-            settings.remove(ADVERTISED, "");
+    /** The shell scripts that were read derive missing listeners from the advertised ones, and drop an empty variable. */
+    private void hideWhatMayBeDerived() {
+        boolean advertises = settings.containsKey(ADVERTISED) && !"controller".equals(settings.get(ROLES));
+        if (advertises && settings.getOrDefault(BOUND, "").isEmpty()) {
+            settings.put(BOUND, Shape.UNKNOWN);
+            gaps.add("the listeners that its image derives without KAFKA_LISTENERS");
         }
-        boolean lacksListeners = settings.containsKey(BOUND) ? settings.get(BOUND).isEmpty() : whole;
-        if (lacksListeners && !isOnlyController && !settings.getOrDefault(ADVERTISED, "").isEmpty()) {
-            settings.put(BOUND, settings.get(ADVERTISED).replaceAll("://[^:]*+:", "://0.0.0.0:"));
-        }
-        for (String assignment : whole ? name.subjects(Claim.DEFAULTS) : List.<String>of()) {
-            String[] parts = assignment.split("=");
-            String value = variables.merge(parts[0], parts[1], (given, standard) -> given.isEmpty() ? standard : given);
-            if (parts[0].startsWith(PREFIX)) {
-                settings.put(key(parts[0]), value);
+        settings.replace(ADVERTISED, "", Shape.UNKNOWN);
+    }
+
+    private void hiddenVolume() {
+        for (String path : name.subjects(Claim.DECLARES)) {
+            List<String> around = container.mounts().stream().map(mount -> mount.target().replaceFirst("/?$", "/"))
+                .filter((path + "/")::startsWith).toList();
+            if (!around.isEmpty() && !around.contains(path + "/") && settings.getOrDefault("log.dirs", path).contains(path)) {
+                gaps.add("whether " + path + " is on its volume (some tags of this image put a volume of their own there)");
             }
         }
     }
@@ -221,8 +218,9 @@ final class StartScript {
     }
 
     private Optional<String> clusterId() {
-        return Optional.ofNullable(variables.get("CLUSTER_ID")).map(id -> id.replaceFirst("==$", ""))
-            .filter(id -> id.matches("[\\w-]{1,64}"));
+        return Optional.ofNullable(variables.get("CLUSTER_ID")).filter(id -> !id.isEmpty())
+            .or(() -> name.subjects(Claim.FORMATS).stream().filter(id -> name.hasKnownScript()).findFirst())
+            .map(id -> id.replaceFirst("==$", "")).filter(id -> id.matches("[\\w-]{1,64}"));
     }
 
     private Set<Credential> lacking() {
@@ -244,29 +242,21 @@ final class StartScript {
             .filter(variable -> !DEFINED.contains(key(variable)) || !settings.containsKey(key(variable))).sorted().toList();
     }
 
-    /** An env file does not name its image, so what any image refuses is only a doubt. */
-    private List<Obstacle> obstacles(boolean whole, boolean onlyVariables) {
-        List<Obstacle> found = new ArrayList<>();
-        for (ImageFact fact : name.hasKnownScript() ? name.facts() : ImageFact.ALL) {
-            boolean certain = name.hasKnownScript() && fact.claim() != Claim.MAY_REFUSE && fact.claim() != Claim.MAY_NEED;
-            boolean knowsAll = name.hasKnownScript() && (fact.when() == ImageFact.When.DYNAMIC_QUORUM ? onlyVariables : whole);
-            for (String variable : fact.when().holds(variables) ? fact.subjects() : List.<String>of()) {
+    /** Returns the variables for want of which the script ends. What was not read for this tag is only a doubt. */
+    private List<String> checkVariables(boolean onlyVariables) {
+        List<String> missing = new ArrayList<>();
+        for (ImageFact fact : name.facts()) {
+            for (String variable : fact.subjectsFor(variables)) {
                 String value = variables.getOrDefault(variable, "");
-                boolean isOtherThanUuid = !value.contains(Shape.UNKNOWN) && !UUID.matcher(value.strip()).matches();
-                if ((fact.claim() == Claim.REFUSES || fact.claim() == Claim.MAY_REFUSE) && isSet(variable)) {
-                    found.add(new Obstacle(variable, Fault.SET, certain));
-                } else if ((fact.claim() == Claim.NEEDS || fact.claim() == Claim.MAY_NEED) && knowsAll && value.isEmpty()) {
-                    found.add(new Obstacle(variable, Fault.MISSING, certain));
-                } else if (fact.claim() == Claim.NEEDS_UUID && certain && !value.isEmpty() && isOtherThanUuid) {
-                    found.add(new Obstacle(variable, Fault.NO_UUID, true));
+                boolean isMissing = fact.claim() == Claim.NEEDS && value.isEmpty() && name.image() != Image.UNSTATED;
+                if (isMissing && onlyVariables && !fact.tags().isEmpty()) {
+                    missing.add(variable);
+                } else if (isMissing || fact.claim() == Claim.REFUSES && !value.replace(Shape.UNKNOWN, "").isEmpty()) {
+                    gaps.add(0, "whether its image starts " + (isMissing ? "without " : "with ") + variable + " (some tags do not"
+                        + (variable.equals("KAFKA_PORT") ? "; Kubernetes sets it for a Service named kafka)" : ")"));
                 }
             }
         }
-        return found;
-    }
-
-    /** Whether it certainly has a value. */
-    private boolean isSet(String variable) {
-        return !variables.getOrDefault(variable, "").replace(Shape.UNKNOWN, "").isEmpty();
+        return missing;
     }
 }

@@ -14,33 +14,23 @@ import java.util.Set;
  * @param hosts     the names under which other containers reach it; empty if they are unknown
  * @param replicas  how many containers run with these settings; 0 if the file describes no container
  * @param clusterId the id with which its image formats a new log directory. It is only compared, and never shown
+ * @param missing   the variables without which its start script ends the container
  * @param lacking   what certainly none of its variables gives it
  * @param ignored   the names of variables that begin with KAFKA and set nothing that Kafka defines
  */
 public record Launch(String name, Image image, Optional<String> release, boolean whole, List<String> files, Set<String> hosts,
-    int replicas, Optional<String> clusterId, List<Obstacle> obstacles, Site site, Set<Credential> lacking,
-    List<String> ignored, Jvm jvm, Caveats caveats) {
+    int replicas, Optional<String> clusterId, List<String> missing, Site site, Set<Credential> lacking,
+    List<String> ignored, boolean heapIsInverted, Caveats caveats) {
     /** Whose image it is. Only for some tags is the start script known. */
     public enum Image {
         APACHE, CONFLUENT, BITNAMI,
         OTHER,
-        /** An env file does not say. Its variables are read as Apache's and Confluent's images read them. */
+        /** An env file does not say. Its variables are read as Apache's image reads them. */
         UNSTATED
     }
 
     /** What a secured listener needs. */
     public enum Credential { JAAS, KEY_STORE }
-
-    /** What is wrong with a variable. */
-    public enum Fault { MISSING, SET, NO_UUID }
-
-    /**
-     * A variable because of which the start script ends the container.
-     *
-     * @param certain false if that depends on an image or a version that is not known
-     */
-    public record Obstacle(String variable, Fault fault, boolean certain) {
-    }
 
     /** Whether a file says that a container runs it, and with which image. */
     public boolean isContainer() {
@@ -50,7 +40,7 @@ public record Launch(String name, Image image, Optional<String> release, boolean
     /** For a properties file, which is read as it is. */
     public static Launch ofFile(String name, boolean whole, List<String> files) {
         return new Launch(name, Image.OTHER, Optional.empty(), whole, files, Set.of(), 0, Optional.empty(), List.of(),
-            Site.UNKNOWN, Set.of(), List.of(), Jvm.UNKNOWN,
+            Site.UNKNOWN, Set.of(), List.of(), false,
             whole ? Caveats.NONE : new Caveats(List.of("what is added to it before Kafka starts"), List.of(), Set.of(), false));
     }
 }

@@ -26,8 +26,9 @@ public record Site(String scope, Set<String> groups, Network network, List<Volum
      * Storage that is mounted into the container.
      *
      * @param source the same for containers that get the same storage; empty if it is the container's own, or unknown
+     * @param lasts  false for a tmpfs or an emptyDir
      */
-    public record Volume(String target, Optional<String> source, boolean readOnly) {
+    public record Volume(String target, Optional<String> source, boolean readOnly, boolean lasts) {
         public Volume {
             target = target.replaceFirst("/$", "");
         }

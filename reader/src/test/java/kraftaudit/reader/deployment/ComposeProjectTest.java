@@ -67,7 +67,8 @@ class ComposeProjectTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"k: {extends: k}", "k: {image: x, image: y}", "k: {image: '${A:-'}"})
+    @ValueSource(strings = {"k: {extends: k}", "k: {image: x, image: y}", "k: {image: '${A:-'}",
+        "k: {image: x, environment: ['A=${env:B}']}", "k: {image: x, command: '${HOSTNAME##*-}'}"})
     void whatComposeRefusesIsNotRead(String service) throws Exception {
         Files.writeString(folder.resolve("compose.yaml"), "services: {" + service + "}");
         assertThrows(NotReadable.class, () -> ComposeCampaign.read(folder));
