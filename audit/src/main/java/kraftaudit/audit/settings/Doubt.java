@@ -10,10 +10,8 @@ public record Doubt(Kind kind, String key) {
     public enum Kind {
         /** It has no roles, and is not a KRaft node. */
         ZOOKEEPER,
-        /** Something that can change its settings was not read or not understood. The key names it. */
+        /** Something that decides its start was not read or is not known. The key names it. */
         UNREAD,
-        /** Kafka 3.9.0 advertises a controller's listener as it is bound, and then refuses 0.0.0.0. */
-        WILDCARD,
         /** Some of the releases that the node may run refuse the value. */
         RELEASE,
         /** A config provider or a template fills the value in. */
@@ -33,8 +31,6 @@ public record Doubt(Kind kind, String key) {
         return switch (kind) {
             case ZOOKEEPER -> "most settings of nodes that run with ZooKeeper";
             case UNREAD -> key;
-            case WILDCARD -> "whether it runs Kafka 3.9.0, which refuses the controller's listener on 0.0.0.0 unless "
-                + "advertised.listeners has that listener too";
             case RELEASE -> "whether its release accepts " + key;
             case PROVIDER -> "values that are only decided when the node starts";
             case CLASS -> "whether the class in " + key + " is installed";

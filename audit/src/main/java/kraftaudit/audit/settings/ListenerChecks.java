@@ -109,7 +109,8 @@ final class ListenerChecks {
                 && !advertised.contains(listener.name())) {
                 require(!release.equals("3.9.0"), ADVERTISED, "Kafka 3.9.0 advertises " + Values.shown(listener.toString())
                     + ", which nobody can connect to, unless " + ADVERTISED + " has that listener too");
-                throw Values.doubt(Doubt.Kind.WILDCARD, "");
+                throw Values.doubt(Doubt.Kind.UNREAD, "whether it runs Kafka 3.9.0, which refuses the controller's listener on "
+                    + "0.0.0.0 unless advertised.listeners has that listener too");
             }
         }
     }

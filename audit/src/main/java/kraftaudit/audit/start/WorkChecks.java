@@ -187,21 +187,24 @@ final class WorkChecks {
         });
     }
 
-    /** Settings that stand only on nodes whose role does not read them. */
+    /** Settings that stand only on nodes whose role does not read them. An image may add them, so that is then only a note. */
     private void onWrongRole(Pattern keys, List<NodeSettings> readers, String role) {
         List<NodeSettings> others = where(List.copyOf(settings.byId().values()), node -> !readers.contains(node));
         List<String> misplaced = others.stream().flatMap(node -> node.given().values().keySet().stream()
             .filter(key -> keys.matcher(key).matches() && !readers.isEmpty() && node.text(key).isPresent())
             .filter(key -> readers.get(0).text(key).filter(node.text(key).get()::equalsIgnoreCase).isEmpty())).distinct()
-            .filter(key -> readers.stream().allMatch(reader -> reader.given().leavesAtDefault(key))).sorted().toList();
+            .filter(key -> readers.stream().map(NodeSettings::given)
+                .allMatch(reader -> reader.leavesAtDefault(key) || reader.launch().isPresent() && !reader.has(key)))
+            .sorted().toList();
         if (misplaced.isEmpty()) {
             return;
         }
         List<Integer> having = ids(where(others, node -> misplaced.stream().anyMatch(node.given()::has)));
         String effect = keys == TOPIC_DEFAULTS ? "a topic that a client creates without its own values gets the controller's"
             : "it is the " + role + "'s value that counts";
-        boolean costsReplicas = misplaced.contains("default.replication.factor") && analysis.last().offset() < 0;
-        add(costsReplicas ? Effect.AT_RISK : Effect.NOTE, readers, "only " + Names.nodes("node", having)
+        boolean costsReplicas = misplaced.contains("default.replication.factor") && analysis.last().offset() < 0
+            && readers.stream().allMatch(reader -> reader.given().leavesAtDefault("default.replication.factor"));
+        add(costsReplicas ? Effect.AT_RISK : Effect.NOTE, readers, "in these files, only " + Names.nodes("node", having)
             + Names.verb(having.size(), "sets", "set") + " " + English.and(misplaced) + ", but " + effect,
             "Set the same on the " + role + "s.");
     }

@@ -260,6 +260,18 @@ class SettingsAloneTest {
             .map(finding -> finding.get("rule").asText() + " " + finding.get("severity").asText()).collect(Collectors.joining()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"apache/kafka:4.1.0, IRREGULAR", "confluentinc/cp-kafka:7.9.0, NOTE"})
+    void theWrongRoleIsOnlyANoteIfAnImageMayAddTheSetting(String image, String severity) throws IOException {
+        String controller = single(image, "").replace("broker,controller", "controller").replace("PLAINTEXT://:9092,", "")
+            .replace("KAFKA_ADVERTISED", "UNUSED").replaceAll(".*FACTOR.*\n", "");
+        String broker = single(image, "   KAFKA_DEFAULT_REPLICATION_FACTOR: 2\n").replace("services:\n k", " b")
+            .replace("ID: 1", "ID: 2").replace(",controller", "").replace(",CONTROLLER://:9093", "").replace("//k:", "//b:");
+        assertEquals(List.of(severity), audit(write(Map.of("compose.yaml", controller + broker))).get("findings").valueStream()
+            .filter(finding -> finding.get("message").asText().contains("default.replication.factor"))
+            .map(finding -> finding.get("severity").asText()).toList());
+    }
+
     /** Kafka 3.9.0 refused these listeners at a real start; its next release accepts them. */
     @ParameterizedTest
     @CsvSource({"3.9.0, REFUSED", "3.9, UNKNOWN", "3.9.1, NO_OBSTACLE"})
