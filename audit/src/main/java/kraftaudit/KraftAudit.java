@@ -116,7 +116,9 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     /**
-     * The committed voters (KIP-1204) at every high watermark for which the copies prove them, in ascending order.
+     * The committed voters (KIP-1204) at every high watermark for which the copies prove them, in ascending order. Where no
+     * copy holds the election of a static quorum, they are only those of a later setting, and false if it was changed since.
+     * The note of {@link #quorum(CaptureHistory)} marks those spans.
      *
      * @throws IOException if a file can no longer be read
      */
@@ -125,7 +127,8 @@ public final class KraftAudit implements AutoCloseable {
     }
 
     /**
-     * The node ids of the committed voters at one high watermark; empty if the copies do not prove them.
+     * The node ids of the committed voters at one high watermark; empty if the copies do not prove them. Static voters can be
+     * known only by a setting, as in {@link #committedVoters(CaptureHistory)}.
      *
      * @throws IOException if a file can no longer be read
      */

@@ -88,7 +88,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
                 .map(level -> "metadata.version " + MetadataVersions.name(level) + " has no cluster id record, see KIP-1262")
                 .orElse("no metadata.version is set yet");
             case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
-            case BROKEN -> "the metadata log does not meet KIP-1262";
+            case BROKEN -> ClusterIdWords.reason(QuorumTable.undated(report)).orElse(reason);
             case UNKNOWN -> reason;
         });
     }

@@ -11,6 +11,7 @@ import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.answers.Describe;
+import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.report.Documents;
@@ -79,23 +80,24 @@ final class VotersCommand extends CaptureCommand {
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
         List<QuorumTable> tables = tables(capture);
-        List<AnswerThen> then = at.answersThen(capture.clusters(), high);
-        List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(high)),
+        AskedFor asked = new AskedFor(high, at.answersThen(capture.clusters(), high));
+        List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
             Audit.audit(Rules.find("M16").stream().toList(), capture).findings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {
-            tellOfMissing(then.stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
+            tellOfMissing(asked.then().stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
             tellOfMissing(QuorumText.whyItFails(failing));
         }
         print(switch (format.format()) {
-            case TEXT -> text(capture, new QuorumText(output().style(), high, then, table).of(tables, failing), high);
-            case CSV -> table ? csv(QuorumDocument.of(tables, high), high) : VotersCsv.render(capture, high, output().csvRaw());
-            case JSON -> Json.write(table ? QuorumDocument.of(tables, high) : Documents.voters(capture, high));
+            case TEXT -> text(capture, new QuorumText(output().style(), asked, table).of(tables, failing), asked);
+            case CSV -> table ? csv(QuorumDocument.of(tables, asked), high)
+                : VotersCsv.render(capture, asked::on, output().csvRaw());
+            case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : Documents.voters(capture, high, asked::on));
         });
         return failOn.exitCode(failing::stream);
     }
 
-    private String text(CaptureInput capture, Page page, OptionalLong highWatermark) {
-        return details ? page.blank() + VotersText.render(capture, highWatermark, output().style())
+    private String text(CaptureInput capture, Page page, AskedFor asked) {
+        return details ? page.blank() + VotersText.render(capture, asked::on, output().style())
             : page.line(0, 2, "--details shows each proof with its file and position, and what it assumes.").toString();
     }
 

@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,6 +39,7 @@ import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.period.PeriodAccount;
 import kraftaudit.audit.period.PeriodTables;
+import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.repair.FixProgram;
 import kraftaudit.audit.report.AuditCsv;
 import kraftaudit.audit.report.AuditHtml;
@@ -211,7 +211,7 @@ public final class CompliancePackage {
         Map<String, String> outputs = new LinkedHashMap<>();
         outputs.put("report.txt", period.sections().stream().map(PeriodSection::text).collect(Collectors.joining())
             + AuditText.render(report, NextCommand.paths(List.of(), caseFile.options()), Style.PLAIN));
-        QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), OptionalLong.empty());
+        QuorumDocument quorum = QuorumDocument.of(clusters.stream().map(ClusterCase::table).toList(), AskedFor.ALL);
         outputs.put("quorum.csv", QuorumDocument.csv(quorum.rows(), csvRaw));
         if (!quorum.otherBranches().isEmpty()) {
             outputs.put("quorum-branches.csv", QuorumDocument.csv(quorum.otherBranches(), csvRaw));

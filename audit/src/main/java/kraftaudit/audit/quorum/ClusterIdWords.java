@@ -3,6 +3,7 @@ package kraftaudit.audit.quorum;
 import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.English;
+import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
@@ -41,7 +42,7 @@ public final class ClusterIdWords {
     }
 
     private static boolean isProvisional(QuorumTable table) {
-        boolean byProfile = !spans(table, Result.FAIL).isEmpty() || !brokenRules(table).isEmpty();
+        boolean byProfile = table.rows().stream().anyMatch(QuorumRow::failsByProfile) || !brokenRules(table).isEmpty();
         return byProfile && table.cluster().analysis().profile().tentative();
     }
 
@@ -77,7 +78,8 @@ public final class ClusterIdWords {
             : "at metadata.version " + QuorumWords.level(last)) + undecided;
     }
 
-    private static Optional<String> reason(QuorumTable table) {
+    /** Why the check fails or is undecided. */
+    public static Optional<String> reason(QuorumTable table) {
         if (!fails(table)) {
             Optional<QuorumRow> open = table.rows().stream().filter(row -> row.clusterIdResult() == Result.UNDECIDED
                 && row.facts().filter(ClusterIdWords::isOpen).isPresent()).findFirst();
@@ -88,8 +90,7 @@ public final class ClusterIdWords {
             return undecided ? Optional.of(whyUndecided(table)) : Optional.empty();
         }
         List<String> rules = brokenRules(table);
-        String otherwise = rules.isEmpty() ? "the nodes have different cluster ids in meta.properties"
-            : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
+        String otherwise = rules.isEmpty() ? whyBroken("M16") : whyBroken(rules.get(0)) + " (" + English.list(rules) + ")";
         return table.rows().stream().filter(row -> row.facts().filter(facts -> facts.check().fails()).isPresent()).findFirst()
             .flatMap(ClusterIdWords::why).or(() -> Optional.of(otherwise));
     }
@@ -111,7 +112,7 @@ public final class ClusterIdWords {
             case UNKNOWN -> Optional.of(!facts.mayBeRequired() ? notShown
                 : Profiles.whyUndecided(facts.profile(), facts.level().orElseThrow()));
             case RECORDED -> Optional.of("there is no meta.properties to compare the recorded cluster id with");
-            case NOT_REQUIRED, MATCHES -> Optional.empty();
+            case NOT_REQUIRED, MATCHES -> row.brokenRules(Family.M).stream().findFirst().map(ClusterIdWords::whyBroken);
         };
     }
 
@@ -123,6 +124,7 @@ public final class ClusterIdWords {
             case "M13" -> "the cluster id was recorded before the metadata.version supported it";
             case "M14" -> "a node and the metadata log have different cluster ids";
             case "M15" -> "a controller that can lead has no cluster.id in its meta.properties";
+            case "M16" -> "the nodes have different cluster ids in meta.properties";
             case "M17" -> "a checkpoint does not have exactly one cluster id record";
             default -> "the cluster id records are not as KIP-1262 requires";
         };

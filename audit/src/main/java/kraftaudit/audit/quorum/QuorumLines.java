@@ -101,7 +101,7 @@ public final class QuorumLines {
         if (voters.disputed() || !voters.branch().isMain()) {
             boolean named = before.map(Facts::voters).filter(earlier -> earlier.branch() == voters.branch())
                 .filter(earlier -> earlier.disputed() == voters.disputed()).isPresent();
-            news.add(named ? "in the same log" : QuorumWords.whose(cluster, voters.branch()));
+            news.add(named ? "on " + English.and(voters.branch().holders()) : QuorumWords.whose(cluster, voters.branch()));
         }
         if (before.filter(earlier -> earlier.voters().actedOn().equals(voters.actedOn())).isEmpty()) {
             QuorumWords.actedOn(voters).ifPresent(news::add);

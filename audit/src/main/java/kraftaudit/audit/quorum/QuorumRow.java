@@ -7,6 +7,8 @@ import kraftaudit.audit.Family;
 import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
 
 /**
  * A stretch in which neither the answer about the voters, nor the metadata.version, nor the cluster id record changed.
@@ -44,6 +46,21 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         boolean mayBeRequired() {
             return level.isPresent() && required.isEmpty() && clusterId.isEmpty();
         }
+
+        /** Whether the voters are known, or their unproven record keeps the known nodes, as a new address does. */
+        boolean nodesAreKnown() {
+            if (voters.votersAreKnown()) {
+                return true;
+            }
+            Optional<List<Integer>> nodes = Optional.empty();
+            for (VoterSpan earlier : voters.branch().spans()) {
+                Optional<List<Integer>> ids = earlier.voters().map(set -> List.copyOf(set.ids()));
+                if (earlier.to() < voters.span().from() && !ids.equals(nodes)) {
+                    nodes = earlier.status().orElse(Status.PROVEN) == Status.PROVEN ? ids : Optional.empty();
+                }
+            }
+            return nodes.isPresent() && nodes.equals(voters.ids());
+        }
     }
 
     public Result result() {
@@ -54,7 +71,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         if (known.check().fails() || known.voters().disputed() || !brokenRules.isEmpty()) {
             return Result.FAIL;
         }
-        boolean voters = known.voters().votersAreKnown() || known.voters().bootstrap();
+        boolean voters = known.nodesAreKnown() || known.voters().bootstrap();
         return voters && known.check() != ClusterIdCheck.UNKNOWN ? Result.PASS : Result.UNDECIDED;
     }
 
@@ -69,6 +86,11 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
             case NOT_REQUIRED -> ClusterIdSpan.Result.NOT_APPLICABLE;
             case UNKNOWN -> ClusterIdSpan.Result.UNDECIDED;
         };
+    }
+
+    /** Whether the cluster id check fails for more than the nodes' different ids, which fail it under any profile. */
+    boolean failsByProfile() {
+        return facts.filter(known -> known.check().fails()).isPresent() || !List.of("M16").containsAll(brokenRules(Family.M));
     }
 
     /** Whether the recorded id only differs in that a voter has none. */

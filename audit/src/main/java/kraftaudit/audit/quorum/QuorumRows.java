@@ -215,8 +215,10 @@ final class QuorumRows {
         if (row.facts().isEmpty()) {
             return List.of();
         }
-        return report.findings().stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId).distinct().sorted()
-            .toList();
+        // M16 is a rule of the whole capture, so the report of a cluster need not have its finding.
+        Stream<String> formatted = cluster.clusterIds().size() > 1 ? Stream.of("M16") : Stream.empty();
+        Stream<String> found = report.findings().stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId);
+        return Stream.concat(formatted, found).distinct().sorted().toList();
     }
 
     /** Some rules point at one record or file, but are broken for as long as its effect lasts. */

@@ -189,10 +189,10 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
     }
 
     /** The findings about the voters and the cluster id; for one high watermark, only of the rules that are broken there. */
-    public Stream<Finding> findings(OptionalLong highWatermark) {
-        Set<String> inRows = allRows().stream().filter(row -> highWatermark.stream().allMatch(row::holds))
-            .flatMap(row -> row.brokenRules().stream()).collect(Collectors.toSet());
-        return cluster.findings().stream().filter(finding -> inRows.contains(finding.ruleId()) || highWatermark.isEmpty()
+    public Stream<Finding> findings(AskedFor asked) {
+        Set<String> inRows = allRows().stream().filter(asked::includes).flatMap(row -> row.brokenRules().stream())
+            .collect(Collectors.toSet());
+        return cluster.findings().stream().filter(finding -> inRows.contains(finding.ruleId()) || asked.highWatermark().isEmpty()
             && (finding.rule().family() == Family.V || finding.rule().needs().contains(Need.PROFILE)));
     }
 }

@@ -8,7 +8,6 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Profiles;
-import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.AnswerThen;
@@ -42,7 +41,7 @@ public final class QuorumWords {
         if (facts.voters().assumed()) {
             reasons.add("no copy holds the election of that time, so this assumes that the settings were not changed since");
         }
-        if (!facts.voters().votersAreKnown()) {
+        if (!facts.nodesAreKnown()) {
             reasons.add(whyVotersAreOpen(facts.voters()));
         } else if (facts.voters().isOnlyDurable()) {
             reasons.add("these records can no longer be lost, but the copies do not prove that the high watermark got this far");
@@ -56,7 +55,7 @@ public final class QuorumWords {
                 : "rules " + English.and(row.brokenRules()) + " are broken");
         }
         Profile profile = facts.profile();
-        if (row.clusterIdResult() == ClusterIdSpan.Result.FAIL && profile.tentative()) {
+        if (row.failsByProfile() && profile.tentative()) {
             reasons.add("KIP-1262 is still a draft, so the check provisionally assumes " + Profiles.numbers(profile));
         }
         return String.join("; ", reasons);
@@ -64,7 +63,12 @@ public final class QuorumWords {
 
     /** A clause if the proof of a high watermark needs what no file can confirm. */
     public static Optional<String> assumes(VoterAnswer answer, long highWatermark) {
-        List<String> assumptions = answer.assumptions(highWatermark).stream().map(Assumption::text).toList();
+        // A record that no leader exposed is proven by counting the voters that hold it.
+        Stream<Assumption> ofCount = answer.branch().proofs().stream()
+            .filter(proof -> answer.isOnlyDurable() && proof.endOffset() >= highWatermark)
+            .flatMap(proof -> proof.assumptions().stream()).filter(Assumption.NO_WIPED_VOTER::equals).distinct();
+        List<String> assumptions = Stream.concat(answer.assumptions(highWatermark).stream(), ofCount).map(Assumption::text)
+            .toList();
         return assumptions.isEmpty() ? Optional.empty()
             : Optional.of("the proof of high watermark " + highWatermark + " assumes that " + English.and(assumptions));
     }
@@ -162,11 +166,12 @@ public final class QuorumWords {
             return "not examined";
         }
         VoterAnswer answer = row.facts().get().voters();
+        String condition = answer.reached() == Status.PROVEN ? "" : ", if reached";
         if (answer.disputed()) {
-            return answer.reached() == Status.PROVEN ? "SPLIT" : "SPLIT, if reached";
+            return "SPLIT" + condition;
         }
         List<String> broken = Stream.of(Family.E, Family.V).flatMap(family -> row.brokenRules(family).stream()).toList();
-        return broken.isEmpty() ? proof(answer) : "FAILS " + English.list(broken);
+        return broken.isEmpty() ? proof(answer) : "FAILS " + English.list(broken) + condition;
     }
 
     private static String proof(VoterAnswer answer) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -231,14 +232,19 @@ public final class Documents {
 
     /** The document of {@code voters}; branches without a span at {@code at} are left out. */
     public static VotersDocument voters(CaptureInput input, OptionalLong at) {
-        return new VotersDocument(SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
-            voters(report, at)).toList());
+        return voters(input, at, branch -> at);
     }
 
-    private static ClusterVoters voters(ClusterReport report, OptionalLong at) {
+    /** The same, with a high watermark for each branch. */
+    public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
+        return new VotersDocument(SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
+            voters(report, at, onBranch)).toList());
+    }
+
+    private static ClusterVoters voters(ClusterReport report, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
         CaptureHistory cluster = report.cluster();
         return new ClusterVoters(Words.clusterId(cluster), cluster.copies().stream().map(Documents::copy).toList(),
-            cluster.branches().stream().map(branch -> branch(cluster, branch, at))
+            cluster.branches().stream().map(branch -> branch(cluster, branch, onBranch.apply(branch)))
             .filter(b -> at.isEmpty() || !b.committedVoters().isEmpty())
                 .toList(), Strain.of(cluster, report.findings()).stream().map(ChangeDocuments::strain).toList(),
             StoppedAnswer.of(cluster).map(DescribeDocuments::stopped));

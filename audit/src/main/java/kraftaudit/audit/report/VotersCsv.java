@@ -3,6 +3,7 @@ package kraftaudit.audit.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Period;
@@ -25,6 +26,11 @@ public final class VotersCsv {
 
     /** The table, for all high watermarks or for one. */
     public static String render(CaptureInput input, OptionalLong at, boolean raw) {
+        return render(input, branch -> at, raw);
+    }
+
+    /** The same, with a high watermark for each branch. */
+    public static String render(CaptureInput input, Function<Branch, OptionalLong> at, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
         input.clusters().forEach(cluster -> rows(cells, cluster, at, span -> true));
         return cells.toString();
@@ -35,15 +41,17 @@ public final class VotersCsv {
         Cells cells = new Cells(raw, HEADER);
         for (int i = 0; i < clusters.size(); i++) {
             Period period = periods.get(i);
-            rows(cells, clusters.get(i), OptionalLong.empty(), span -> span.to() >= period.from() && span.from() <= period.to());
+            rows(cells, clusters.get(i), branch -> OptionalLong.empty(),
+                span -> span.to() >= period.from() && span.from() <= period.to());
         }
         return cells.toString();
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, OptionalLong at, Predicate<VoterSpan> wanted) {
+    private static void rows(Cells cells, CaptureHistory cluster, Function<Branch, OptionalLong> at, Predicate<VoterSpan> wanted) {
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
-            watermarks.rows(at).stream().filter(wanted).forEach(span -> rows(cells, cluster, span, watermarks.reachedTo(span)));
+            watermarks.rows(at.apply(branch)).stream().filter(wanted)
+                .forEach(span -> rows(cells, cluster, span, watermarks.reachedTo(span)));
         }
     }
 

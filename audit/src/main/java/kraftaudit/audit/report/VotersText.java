@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -30,6 +31,11 @@ public final class VotersText {
 
     /** The whole answer of {@code voters}, for all high watermarks or for one. */
     public static String render(CaptureInput input, OptionalLong at, Style style) {
+        return render(input, branch -> at, style);
+    }
+
+    /** The same, with a high watermark for each branch. */
+    public static String render(CaptureInput input, Function<Branch, OptionalLong> at, Style style) {
         Page page = new Page(style);
         List<ClusterReport> reports = Rules.checkStrains(input);
         for (ClusterReport report : reports) {
@@ -48,13 +54,14 @@ public final class VotersText {
     }
 
     /** The committed voters of one cluster, and what proves the bound below which everything is committed. */
-    static void render(Page page, CaptureHistory cluster, OptionalLong at, List<Strain> strains) {
+    static void render(Page page, CaptureHistory cluster, Function<Branch, OptionalLong> onBranch, List<Strain> strains) {
         if (cluster.branches().isEmpty()) {
             page.heading("Committed voters");
             page.line(2, 2, "no copy holds a log or a checkpoint, so the voters are unknown");
             return;
         }
         for (Branch branch : cluster.branches()) {
+            OptionalLong at = onBranch.apply(branch);
             List<VoterSpan> spans = new Watermarks(cluster, branch).rows(at);
             if (branch.isMain()) {
                 page.heading(heading(branch, at));

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.ClusterIdCheck;
 import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumRow.Facts;
@@ -43,16 +44,15 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         List<String> copies) {
     }
 
-    /** @param at the one high watermark to keep the rows of */
-    public static QuorumDocument of(List<QuorumTable> tables, OptionalLong at) {
+    public static QuorumDocument of(List<QuorumTable> tables, AskedFor at) {
         return new QuorumDocument(Documents.SCHEMA_VERSION, rows(tables, QuorumTable::rows, at),
             tables.stream().flatMap(table -> table.lost().stream().map(change -> lost(table.cluster().clusterId(), change)))
                 .toList(), rows(tables, QuorumTable::others, at));
     }
 
-    private static List<Row> rows(List<QuorumTable> tables, Function<QuorumTable, List<QuorumRow>> which, OptionalLong at) {
-        return tables.stream().flatMap(table -> which.apply(table).stream().filter(row -> at.stream().allMatch(row::holds))
-            .map(row -> row(table, row))).toList();
+    private static List<Row> rows(List<QuorumTable> tables, Function<QuorumTable, List<QuorumRow>> which, AskedFor at) {
+        return tables.stream().flatMap(table -> which.apply(table).stream().filter(at::includes).map(row -> row(table, row)))
+            .toList();
     }
 
     private static Row row(QuorumTable table, QuorumRow row) {

@@ -16,6 +16,7 @@ import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.When;
+import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.quorum.ClusterIdWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
@@ -39,18 +40,14 @@ import kraftaudit.replay.ProofKind;
 public final class QuorumText {
     private final Page page;
     private final OptionalLong at;
-    private final List<AnswerThen> then;
+    private final AskedFor askedFor;
     private final boolean everyRow;
 
-    /**
-     * @param at       the one high watermark that was asked for
-     * @param then     the answers of the branches, if it was asked for by a time
-     * @param everyRow whether a new metadata.version begins a line of its own
-     */
-    public QuorumText(Style style, OptionalLong at, List<AnswerThen> then, boolean everyRow) {
+    /** @param everyRow whether a new metadata.version begins a line of its own */
+    public QuorumText(Style style, AskedFor askedFor, boolean everyRow) {
         page = new Page(style);
-        this.at = at;
-        this.then = then;
+        at = askedFor.highWatermark();
+        this.askedFor = askedFor;
         this.everyRow = everyRow;
     }
 
@@ -83,10 +80,10 @@ public final class QuorumText {
         CaptureHistory cluster = table.cluster().cluster();
         List<Split> splits = Split.all(cluster);
         splits.forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
-        if (then.isEmpty()) {
+        if (askedFor.then().isEmpty()) {
             at.ifPresent(highWatermark -> answersAt(table, highWatermark));
         }
-        then.stream().filter(answer -> cluster.branches().contains(answer.latest().branch()))
+        askedFor.then().stream().filter(answer -> cluster.branches().contains(answer.latest().branch()))
             .forEach(answer -> answerThen(cluster, answer));
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
@@ -102,7 +99,7 @@ public final class QuorumText {
     }
 
     private void answerThen(CaptureHistory cluster, AnswerThen answer) {
-        String whose = then.size() > 1 ? ", " + QuorumWords.whose(cluster, answer.latest().branch()) : "";
+        String whose = askedFor.then().size() > 1 ? ", " + QuorumWords.whose(cluster, answer.latest().branch()) : "";
         page.line(0, 2, "Committed voters at that time" + whose + ": " + QuorumWords.answer(answer));
         page.line(0, 2, QuorumWords.bounds(answer));
         appended(answer.latest(), answer.atMost(), whose);
@@ -129,7 +126,7 @@ public final class QuorumText {
 
     private void lines(QuorumTable table) {
         List<QuorumLine> lines = (everyRow ? QuorumLines.all(table) : QuorumLines.ofVoters(table)).stream()
-            .filter(line -> at.isEmpty() || line.row().filter(row -> row.holds(at.getAsLong())).isPresent()).toList();
+            .filter(line -> at.isEmpty() || line.row().filter(askedFor::includes).isPresent()).toList();
         if (lines.isEmpty()) {
             page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().cluster(), at.orElseThrow()));
             return;

@@ -77,7 +77,7 @@ class QuorumTableTest {
         "made/other-in-meta-properties, 10, true, DIFFERS, FAIL", "made/before-its-level, 9, false, PREMATURE, FAIL",
         "cluster-id-at-format, 13, true, MATCHES, PASS", "cluster-id-other-numbers, 25, false, NOT_REQUIRED, PASS",
         "cluster-id-other-numbers, 27, true, MATCHES, PASS", "short-retention, 100, '', '', NOT_EXAMINED",
-        "static-to-dynamic, 40, false, NOT_REQUIRED, UNDECIDED", "split-quorum, 689, false, NOT_REQUIRED, FAIL"})
+        "static-to-dynamic, 40, false, NOT_REQUIRED, PASS", "split-quorum, 689, false, NOT_REQUIRED, FAIL"})
     void results(String sample, long highWatermark, String required, String check, String result) throws Exception {
         CSVRecord row = at(table(sample), highWatermark);
         assertEquals(List.of(required, check, result),

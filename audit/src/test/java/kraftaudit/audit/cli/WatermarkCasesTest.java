@@ -15,11 +15,13 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.Auditing;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.WrittenCapture;
+import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.replay.Assumption;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Batches;
@@ -98,6 +100,7 @@ class WatermarkCasesTest {
         Ran text = Ran.run("voters", "--fail-on=irregular", folder.toString());
         assertEquals(1, text.code());
         assertTrue(text.out().contains("VIOLATION E12"));
+        assertTrue(Ran.run("voters", "--at=1149", folder.toString()).out().contains("E12, if reached"));
         assertTrue(Ran.run("voters", "--fail-on=irregular", "--format=json", folder.toString()).err().contains("VIOLATION E12"));
     }
 
@@ -190,7 +193,7 @@ class WatermarkCasesTest {
     @ParameterizedTest
     @CsvSource({"night-of-trouble, 470, 1;2;3 UNPROVEN UNPROVEN PASS", "lost-voter-change, 1, 1 UNPROVEN PROVEN PASS",
         "lost-voter-change, 46, 1;2 PROVEN PROVEN PASS 1;2;3", "lost-voter-change, 55, 1;2;3 PROVEN UNPROVEN PASS",
-        "lost-voter-change, 70, 1;2;3 UNPROVEN UNPROVEN PASS"})
+        "lost-voter-change, 70, 1;2;3 UNPROVEN UNPROVEN PASS", "dynamic-4.1, 50, 1;2;3 UNPROVEN UNPROVEN PASS"})
     void aRowClaimsNoMoreThanItsProof(String sample, long highWatermark, String row) throws Exception {
         assertEquals(List.of(row),
             cells(Samples.folder(sample), highWatermark, "committed_voters status reached result appended_voters"));
@@ -210,6 +213,7 @@ class WatermarkCasesTest {
 
     @ParameterizedTest
     @CsvSource({"split-quorum, '', 0", "split-quorum, --fail-on=violation, 1", "split-quorum, --fail-on=violation --at=600, 0",
+        "split-quorum, --fail-on=violation --at=07:48:40, 1",
         "reconfiguration, --fail-on=irregular, 0", "mv-4.5-without-cluster-id, --fail-on=irregular, 0",
         "mv-4.5-without-cluster-id, --fail-on=violation --profile=kip-1262, 1", "made/later-batch, --fail-on=irregular, 1"})
     void scriptsCanActOnIt(String sample, String options, int code) {
@@ -238,6 +242,52 @@ class WatermarkCasesTest {
             .replace("version=1", "version=" + version));
         assertEquals(List.of("FAIL DIFFERS M15"), cells(folder, 20, "result cluster_id_check broken_rules"));
         assertTrue(findings(folder).contains("M15 IRREGULAR"));
+        assertEquals(1, Ran.run("voters", "--fail-on=irregular", folder.toString()).code());
+    }
+
+    @Test
+    void nodesWithDifferentIdsFailTheCheckInEveryView() throws Exception {
+        for (String node : List.of("node1", "node2")) {
+            Samples.copy(Samples.folder("dynamic-4.1").resolve(node), folder.resolve(node));
+        }
+        Path file = folder.resolve("node1/meta.properties");
+        Files.writeString(file, Files.readString(file).replaceAll("cluster.id=.*", "cluster.id=" + WrittenCapture.ID));
+        assertEquals(List.of("FAIL M16"), cells(folder, 20, "result broken_rules"));
+        try (KraftAudit audit = KraftAudit.read(folder)) {
+            assertEquals(List.of(ClusterIdSpan.Result.FAIL),
+                audit.clusterIdCheck(audit.clusters().get(0)).stream().map(ClusterIdSpan::result).toList());
+        }
+        for (String text : List.of(cells(folder, 20, "note").get(0), Ran.run("voters", folder.toString()).out(),
+            Ran.run("audit", folder.toString()).out())) {
+            assertTrue(text.contains("the nodes have different cluster ids") && !text.contains("provisional"), text);
+        }
+    }
+
+    /** Controller 1 was elected at 07:48:29 and wrote until 07:48:44, and controller 3 was elected at 07:48:45. */
+    @ParameterizedTest
+    @CsvSource({"07:48:20, 688", "07:48:40, 688 1149", "07:48:45, 689 1149"})
+    void atATimeEachSideOfASplitHasItsOwnRow(String time, String ends) throws Exception {
+        String sample = Samples.folder("split-quorum").toString();
+        assertEquals(ends, Ran.run("voters", "--table", "--format=csv", "--at", time, sample).csv().stream()
+            .map(row -> row.get("high_watermark_to")).collect(Collectors.joining(" ")));
+        for (String view : List.of("--format=text", "--format=csv", "--format=json")) {
+            String shown = Ran.run("voters", view, "--at", time, sample).out();
+            assertEquals(ends.contains("1149"), shown.matches("(?s).*(690 to 1,149|,690,1149,|To\" : 1149).*"), view);
+        }
+    }
+
+    @Test
+    void anUnprovenChangeOfTheNodesIsUndecided() throws Exception {
+        Samples.copy(Samples.folder("lost-voter-change").resolve("node1"), folder.resolve("node1"));
+        assertEquals(List.of("1;2;3;4 UNDECIDED"), cells(folder, 56, "committed_voters result"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"static-resized, 43, false", "static-resized, 46, true", "static-resized, 49, false",
+        "lost-voter-change, 60, false"})
+    void aCountOfStaticVotersNamesTheDiskThatItTrusts(String sample, long highWatermark, boolean named) throws Exception {
+        String note = cells(Samples.folder(sample), highWatermark, "note").get(0);
+        assertEquals(named, note.contains(Assumption.NO_WIPED_VOTER.text()), note);
     }
 
     @Test
