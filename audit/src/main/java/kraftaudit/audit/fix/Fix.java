@@ -19,7 +19,7 @@ import java.util.zip.ZipInputStream;
  * <pre>
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID install|release RECORDS ADDED KEPT HIGHEST_EPOCH PLANNED...
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID rescue (save|cut FOLDER OFFSET SHAPE)...
- * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID holds (FOLDER SHAPE)...
+ * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID holds ENTRY...
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID change EDIT...
  * MODE DIRECTORY OLD NAME NODE CLUSTER_ID DIRECTORY_ID log|segments FOLDER COMPLAINT CONTENT...
  * </pre>
@@ -146,15 +146,10 @@ public final class Fix {
         return change.carryOut(writes, dryRun);
     }
 
-    /** The repair lets these folders lead, so they must still be as they were in the copy. */
     private String holds(List<String> words) throws IOException, Refusal {
         mustBeOwn();
-        for (int i = 0; i < words.size(); i += 2) {
-            if (!FolderShape.parse(words.get(i + 1)).fits(directory.path().resolve(words.get(i)))) {
-                throw Refusal.changed(words.get(i));
-            }
-        }
-        return verifies() ? receipt() : "its complete replicas are unchanged";
+        Holdings.mustBeIn(directory.path(), words);
+        return verifies() ? receipt() : "its replicas are as they were copied";
     }
 
     /** Copying changes nothing in the log directory, so only a cut needs a stopped broker. */

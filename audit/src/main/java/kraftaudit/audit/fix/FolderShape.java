@@ -40,7 +40,7 @@ public record FolderShape(long segments, long last, long lastLength, long from, 
         return new FolderShape(segments, last, lastLength, log.verifiedFrom(), log.end(), checksum(log.words()));
     }
 
-    private static long checksum(String text) {
+    static long checksum(String text) {
         CRC32C checksum = new CRC32C();
         checksum.update(text.getBytes(StandardCharsets.UTF_8));
         return checksum.getValue();

@@ -35,10 +35,14 @@ public final class AsCopied {
         }
     }
 
+    static FolderShape lengths(PartitionFolder folder) {
+        PartitionFolder.Tail tail = folder.tail().orElse(new PartitionFolder.Tail(0, 0));
+        return FolderShape.of(folder.segments(), tail.base(), tail.length());
+    }
+
     /** With as much as the copy shows: all that Kafka's recovery finds, or the end of the log, or the lengths of files. */
     public static FolderShape folder(Disk disk, PartitionFolder folder) {
-        PartitionFolder.Tail tail = folder.tail().orElse(new PartitionFolder.Tail(0, 0));
-        FolderShape lengths = FolderShape.of(folder.segments(), tail.base(), tail.length());
+        FolderShape lengths = lengths(folder);
         if (folder.tail().isEmpty()) {
             return lengths;
         }
@@ -49,7 +53,7 @@ public final class AsCopied {
             return folder.log().exact() ? lengths.endingAt(folder.log().end()) : lengths;
         }
         try {
-            return lengths.with(LogRecovery.of(folder.file().path(), folder.segments(), tail.base()));
+            return lengths.with(LogRecovery.of(folder.file().path(), folder.segments(), lengths.last()));
         } catch (IOException unreadable) {
             return lengths;
         }

@@ -15,17 +15,19 @@ import java.util.zip.ZipOutputStream;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.fix.Fix;
 import kraftaudit.reader.batch.BatchHeader;
+import kraftaudit.reader.folder.ListedFolder;
 import kraftaudit.reader.folder.LogRecovery;
 import kraftaudit.reader.folder.OpenFile;
 import kraftaudit.reader.folder.RecoveredLog;
 import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.folder.SoundBatches;
+import kraftaudit.reader.node.FolderName;
 
 /** Packs the classes of the repair program into a jar, which goes to the nodes with the plan. */
 public final class FixProgram {
     private static final List<String> BESIDE_FIX = List.of("Change", "Conditions", "Content", "Edit", "Edits", "EpochHistory",
         "LogDirectory", "LogFolder", "LogSwap", "MetadataRepair", "Preview", "Refusal", "Rescue", "FolderShape",
-        "Trees", "Writes");
+        "Holdings", "Trees", "Writes");
     private static final Attachment JAR = pack();
 
     private FixProgram() {
@@ -45,7 +47,8 @@ public final class FixProgram {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
             List<Class<?>> classes = new ArrayList<>(List.of(Fix.class, SoundBatches.class, LogRecovery.class,
-                RecoveredLog.class, SegmentHeaders.class, OpenFile.class, BatchHeader.class));
+                RecoveredLog.class, SegmentHeaders.class, OpenFile.class, BatchHeader.class, FolderName.class,
+                ListedFolder.class));
             for (String name : BESIDE_FIX) {
                 classes.add(Class.forName(Fix.class.getPackageName() + "." + name));
             }

@@ -27,8 +27,12 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         /** @param rescues {@link Step.Save}s and {@link Step.Cut}s */
         List<Task> rescue(List<Step> rescues);
 
-        /** Checks that the replicas which the batch calls complete are still as they were copied. */
-        List<Task> completeReplicas(Repair repair);
+        /**
+         * Checks that every stopped replica that the plan has judged is as it was copied, be it complete, short or absent.
+         *
+         * @param edits what the rest of the plan does
+         */
+        List<Task> replicas(Repair repair, List<Step> edits);
     }
 
     /** The two calls for one controller, which name the same two states of its log. */
@@ -36,23 +40,26 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     }
 
     /**
-     * @param others  the rest of the plan. A node whose folders it changes cannot be compared with its copy again
+     * @param others  the rest of the plan
      * @param untried whether an unknown Kafka may have written the log
      */
     public List<Action> of(List<Action> others, boolean untried) {
         if (repair.blocked().isEmpty()) {
             return rescue();
         }
-        List<Integer> changed = others.stream().filter(action -> action.type() == Type.REPAIR_FILES)
-            .flatMap(action -> action.nodes().stream()).toList();
-        List<OnController> controllers = calls.onControllers(repair);
-        List<Task> onBrokers = Stream.concat(calls.rescue(repair.rescues()).stream(), calls.completeReplicas(repair).stream())
-            .toList();
-        List<Task> all = Stream.concat(controllers.stream().map(OnController::install), onBrokers.stream()).toList();
-        List<Integer> nodes = all.stream().map(RepairSteps::node).toList();
-        List<Task> releases = controllers.stream().map(own -> own.release().after(onBrokers.stream()
-            .filter(task -> node(task) == node(own.install()) && !changed.contains(node(task))).toList())).toList();
         boolean installs = !repair.controllers().isEmpty();
+        List<Action> repairs = others.stream().filter(action -> action.type() == Type.REPAIR_FILES).toList();
+        List<OnController> controllers = calls.onControllers(repair);
+        List<Task> rescues = calls.rescue(repair.rescues());
+        List<Task> checks = calls.replicas(repair, repairs.stream().flatMap(action -> action.effects().stream()).toList())
+            .stream().filter(task -> installs || repair.blocked().contains(node(task))).toList();
+        List<Task> all = Stream.of(controllers.stream().map(OnController::install).toList(), rescues, checks)
+            .flatMap(List::stream).toList();
+        List<Task> again = Stream.concat(except(rescues, repairs.stream()),
+            except(checks, repairs.stream().filter(RepairSteps::outdatesCopy))).toList();
+        List<Integer> nodes = all.stream().map(RepairSteps::node).toList();
+        List<Task> releases = controllers.stream().map(own -> own.release().after(again.stream()
+            .filter(task -> node(task) == node(own.install())).toList())).toList();
         List<Action> actions = new ArrayList<>();
         actions.add(Action.keepDown(cluster.down().stream().filter(id -> installs || nodes.contains(id)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, nodes, words(untried), List.of(), all));
@@ -64,10 +71,21 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         return actions;
     }
 
+    private static Stream<Task> except(List<Task> tasks, Stream<Action> onNodesOf) {
+        List<Integer> nodes = onNodesOf.flatMap(action -> action.nodes().stream()).toList();
+        return tasks.stream().filter(task -> !nodes.contains(node(task)));
+    }
+
+    /** Whether a node cannot be compared with its copy afterwards: it is repaired by hand, or gets another identity. */
+    private static boolean outdatesCopy(Action repair) {
+        return repair.tasks().isEmpty() || repair.effects().stream()
+            .anyMatch(step -> step instanceof Step.Edit edit && edit.place().endsWith("/meta.properties"));
+    }
+
     /** A recovery writes the batch into its own log, so the controllers get no step here. */
     List<Action> ofRecovery() {
         Stream<Action> check = repair.controllers().isEmpty() ? Stream.empty()
-            : Stream.of(new Action(Type.VERIFY, List.of(), "", List.of(), calls.completeReplicas(repair)));
+            : Stream.of(new Action(Type.VERIFY, List.of(), "", List.of(), calls.replicas(repair, List.of())));
         return Stream.concat(rescue().stream(), check).toList();
     }
 

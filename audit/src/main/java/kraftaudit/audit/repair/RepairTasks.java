@@ -2,13 +2,10 @@ package kraftaudit.audit.repair;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Attachment;
@@ -16,13 +13,14 @@ import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.fix.Content;
 import kraftaudit.audit.fix.MetadataRepair;
+import kraftaudit.audit.repair.RepairSteps.OnController;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.reader.folder.SegmentHeaders;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.crash.ClusterAtEnd;
-import kraftaudit.audit.repair.RepairSteps.OnController;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.Step;
 
@@ -110,26 +108,26 @@ final class RepairTasks implements RepairSteps.Calls {
         return tasks;
     }
 
-    /** A cut checks its folder itself. */
+    /** An empty disk that nobody has formatted has nothing by which the script could find it. */
     @Override
-    public List<Task> completeReplicas(Repair repair) {
-        Set<Integer> down = Set.copyOf(model.cluster().down());
-        Set<Replica> cut = repair.rescues().stream().filter(Step.Cut.class::isInstance).map(this::folder)
-            .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
-        Map<Disk, List<Replica>> byDisk = new LinkedHashMap<>();
-        repair.batch().elections().forEach((partition, election) -> election.isr().stream().filter(down::contains)
-            .flatMap(broker -> model.outlooks().get(partition).served(broker).stream())
-            .filter(replica -> !cut.contains(replica) && replica.folder().orElseThrow().tail().isPresent())
-            .forEach(replica -> byDisk.computeIfAbsent(replica.disk().orElseThrow(), disk -> new ArrayList<>()).add(replica)));
+    public List<Task> replicas(Repair repair, List<Step> edits) {
         List<Task> tasks = new ArrayList<>();
-        byDisk.forEach((disk, replicas) -> {
-            BrokerCopy node = analysis.replicas().node(replicas.get(0).broker()).orElseThrow();
-            String command = "holds" + replicas.stream()
-                .map(replica -> " \\\n   " + Task.call("", replica.folderName(), shape(replica))).collect(Collectors.joining());
-            String name = name(node, disk, "holds-", command);
-            tasks.add(task(node, disk, name, command).withReceipt(node.id(), name));
-        });
+        for (int id : model.cluster().down()) {
+            List<String> examined = model.cluster().partitions().stream().filter(partition -> partition.replicas().stream()
+                .anyMatch(replica -> replica.broker() == id && replica.log().isPresent())).map(Partition::name).toList();
+            List<Step> own = Stream.concat(edits.stream(), repair.rescues().stream()).filter(step -> step.node() == id).toList();
+            analysis.replicas().node(id).filter(any -> !examined.isEmpty()).ifPresent(node -> node.node().disks().stream()
+                .filter(disk -> disk.meta().isPresent() || !disk.contents().folders().isEmpty())
+                .map(disk -> holds(node, disk, new CopiedDisk(disk, own).entries(examined, repair.batch().elections().keySet())))
+                .forEach(tasks::add));
+        }
         return tasks;
+    }
+
+    private Task holds(BrokerCopy node, Disk disk, List<String> entries) {
+        String command = "holds" + entries.stream().map(entry -> " \\\n    " + entry).collect(Collectors.joining());
+        String name = name(node, disk, "holds-", command);
+        return task(node, disk, name, command).withReceipt(node.id(), name);
     }
 
     private static String shape(Replica replica) {

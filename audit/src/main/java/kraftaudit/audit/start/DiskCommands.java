@@ -66,8 +66,13 @@ final class DiskCommands {
         return folder == null || node.changing() && !isUnused ? "" : AsCopied.folder(disk, folder).word();
     }
 
+    private void changes(String name) {
+        effects.add(new Step.Edit(node.id(), disk.label() + "/" + name));
+    }
+
     DiskCommands moveOut(String name) {
         edits.add(Task.call("aside", name, shape(name)));
+        changes(name);
         String into = "\"$keep\"/";
         if (name.contains("/")) {
             into += Quote.shell(name.substring(0, name.lastIndexOf('/'))) + "/";
@@ -118,6 +123,8 @@ final class DiskCommands {
 
     DiskCommands rename(String from, String to) {
         edits.add(Task.call("rename", from, to, shape(from)));
+        changes(from);
+        changes(to);
         lines.add("[ ! -e " + here(to) + " ] || no " + Quote.shell(to + " exists"));
         lines.add("run mv " + here(from) + " " + here(to));
         return this;
@@ -127,6 +134,7 @@ final class DiskCommands {
     DiskCommands write(String name, List<String> content) {
         edits.removeIf(Task.call("aside", name, "")::equals);
         edits.add(Task.call("write", name, content.size()) + Task.call("", content.toArray()));
+        changes(name);
         lines.add("run " + Task.call("write_file", Stream.concat(Stream.of(name), content.stream()).toArray()));
         return this;
     }

@@ -70,7 +70,7 @@ public final class PlannedRestarts implements Advisor, RepairSteps.Calls {
     }
 
     @Override
-    public List<Task> completeReplicas(Repair repair) {
+    public List<Task> replicas(Repair repair, List<Step> edits) {
         return List.of();
     }
 }

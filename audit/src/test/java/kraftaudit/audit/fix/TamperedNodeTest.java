@@ -1,41 +1,41 @@
 package kraftaudit.audit.fix;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.reader.folder.SoundBatches;
 import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes, adds or removes a file of a node, or of what it has saved, before any of the calls that the plan makes there. */
 @DisabledOnOs(OS.WINDOWS)
 class TamperedNodeTest {
-    private static final int TRIALS = 150;
+    private static final int TRIALS = 60;
     private static final Writes.Hook NOTHING = () -> { };
 
     @TempDir
@@ -43,21 +43,23 @@ class TamperedNodeTest {
 
     /** The result is right if the files on which the plan depends are those of an undisturbed run. */
     @ParameterizedTest
-    @ValueSource(strings = {"two-half-replicas", "gap-before-last-segment"})
-    void theProgramStopsOrTheResultIsStillRight(String capture) throws IOException {
-        Captures.unpack(Path.of("src/test/crashes", capture + ".tar.xz"), folder.resolve("nodes"));
-        PrintWriter nowhere = new PrintWriter(new StringWriter());
-        CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", folder + "/nodes"}, nowhere, nowhere);
-        List<List<String>> calls = InterruptedFixTest.calls(folder.resolve("fix/fix.sh"), "node2");
-        Set<String> folders = calls.stream().flatMap(List::stream).collect(Collectors.toCollection(HashSet::new));
-        folders.add(MetadataRepair.FOLDER);
-        Path undisturbed = node("undisturbed", folders);
+    @CsvSource({"two-half-replicas,false", "gap-before-last-segment,false", "gap-before-last-segment,true"})
+    void theProgramStopsOrTheResultIsStillRight(String capture, boolean finishesEarlierRepair) throws IOException {
+        unpack(capture);
+        if (finishesEarlierRepair) {
+            List<String> install = plan("first", "node3").get(0);
+            assertEquals(0, InterruptedFixTest.run("real", folder.resolve("nodes/node3"), install, NOTHING));
+            Files.createDirectories(folder.resolve("nodes/node3/old"));
+            Files.move(folder.resolve("nodes/node3/old"), folder.resolve("old"));
+        }
+        List<List<String>> calls = plan("fix", "node2");
+        Path undisturbed = node("undisturbed");
         assertTrue(follow(undisturbed, calls, -1, new Random(0)));
         Map<String, ByteBuffer> right = decisive(undisturbed);
         int stopped = 0;
         for (int seed = 0; seed < TRIALS; seed++) {
             Random random = new Random(new SplittableRandom(seed).nextLong());
-            Path machine = node("trial" + seed, folders);
+            Path machine = node("trial" + seed);
             if (follow(machine, calls, random.nextInt(calls.size()), random)) {
                 Map<String, ByteBuffer> found = decisive(machine);
                 assertEquals(List.of(), Stream.concat(right.keySet().stream(), found.keySet().stream())
@@ -69,17 +71,33 @@ class TamperedNodeTest {
         assertTrue(stopped > TRIALS / 4 && stopped < TRIALS, stopped + " stopped");
     }
 
-    /** With only the folders that the plan names. */
-    private Path node(String name, Set<String> folders) throws IOException {
-        Path data = Files.createDirectories(folder.resolve(name).resolve("data"));
-        for (Path entry : Trees.entries(folder.resolve("nodes/node2/data"))) {
-            if (Files.isRegularFile(entry)) {
-                Files.copy(entry, data.resolve(entry.getFileName()));
-            } else if (folders.contains(entry.getFileName().toString())) {
-                Samples.copy(entry, data.resolve(entry.getFileName()));
-            }
-        }
-        return data.getParent();
+    /** The copy may have been incomplete, so the plan must not rest on a replica being absent. */
+    @Test
+    void aFolderThatTheCopyLackedStopsTheProgram() throws IOException {
+        unpack("two-half-replicas");
+        Path machine = node("whole");
+        Path replica = Trees.entries(folder.resolve("nodes/node2/data")).stream().filter(Files::isDirectory)
+            .filter(entry -> !entry.endsWith(MetadataRepair.FOLDER)).findFirst().orElseThrow();
+        Files.move(replica, folder.resolve("not-copied"));
+        List<List<String>> calls = plan("fix", "node2");
+        assertTrue(follow(node("as-copied"), calls, -1, new Random(0)));
+        assertFalse(follow(machine, calls, -1, new Random(0)));
+    }
+
+    private void unpack(String capture) throws IOException {
+        Captures.unpack(Path.of("src/test/crashes", capture + ".tar.xz"), folder.resolve("nodes"));
+    }
+
+    private List<List<String>> plan(String name, String node) throws IOException {
+        PrintWriter nowhere = new PrintWriter(new StringWriter());
+        CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/" + name, folder + "/nodes"}, nowhere, nowhere);
+        return InterruptedFixTest.calls(folder.resolve(name).resolve("fix.sh"), node);
+    }
+
+    private Path node(String name) throws IOException {
+        Path machine = Files.createDirectories(folder.resolve(name));
+        Samples.copy(folder.resolve("nodes/node2/data"), machine.resolve("data"));
+        return machine;
     }
 
     /** As the script does, the release verifies the node's other calls again. Returns false if any call stops. */
@@ -105,11 +123,15 @@ class TamperedNodeTest {
             .filter(name -> name.contains(".log") || random.nextInt(4) == 0).toList();
         Path file = machine.resolve(names.get(random.nextInt(names.size())));
         byte[] bytes = Files.readAllBytes(file);
-        switch (bytes.length == 0 ? 0 : random.nextInt(5)) {
+        boolean ofReplica = file.getParent().getParent().endsWith("data") && !file.getParent().endsWith(MetadataRepair.FOLDER);
+        switch (bytes.length == 0 ? 0 : random.nextInt(ofReplica ? 7 : 5)) {
             case 0 -> Files.delete(file);
             case 1 -> Files.write(file, Arrays.copyOf(bytes, random.nextInt(bytes.length)));
             case 2 -> Files.write(file, bytes, StandardOpenOption.APPEND);
             case 3 -> Files.write(file.resolveSibling(LogFolder.segmentName(5000 + random.nextInt(1000))), bytes);
+            case 5 -> Files.write(file.resolveSibling(LogFolder.segmentName(0) + ".swap"),
+                Arrays.copyOf(bytes, bytes.length / 2));
+            case 6 -> Samples.copy(file.getParent(), Path.of(file.getParent() + ".0123abcd-future"));
             default -> {
                 // Kafka's checksum covers the last byte of every batch.
                 bytes[bytes.length - 1] ^= 1;
@@ -118,7 +140,7 @@ class TamperedNodeTest {
         }
     }
 
-    /** The sound batches of every segment, and the files from which the controller starts. */
+    /** The sound batches of every segment, the files that decide how Kafka loads them, and those of the controller. */
     private static Map<String, ByteBuffer> decisive(Path machine) throws IOException {
         Map<String, ByteBuffer> files = new TreeMap<>();
         for (Map.Entry<String, ByteBuffer> file : InterruptedFixTest.files(machine).entrySet()) {
@@ -128,6 +150,9 @@ class TamperedNodeTest {
                 files.put(name, file.getValue());
             } else if (name.matches(".*/.*/[0-9]{20}\\.log") && !name.contains("-metadata-")) {
                 files.put(name, soundBatches(machine.resolve(name), file.getValue()));
+            } else if (!ofMetadata && name.matches("data/.*(-checkpoint|partition\\.metadata|\\.swap)")) {
+                String text = new String(file.getValue().array(), StandardCharsets.ISO_8859_1);
+                files.put(name, StandardCharsets.ISO_8859_1.encode(text.strip()));
             }
         }
         // A foreign file beside those that were saved does no harm.

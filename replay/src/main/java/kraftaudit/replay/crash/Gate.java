@@ -79,7 +79,8 @@ public final class Gate {
         }
         IntPredicate canStart = node -> !progress.isBlocked(node);
         // In the worst order, the brokers' folders change while the controllers can still start.
-        for (Step step : stage.stream().sorted(Comparator.comparing(one -> !(one instanceof Step.Cut))).toList()) {
+        for (Step step : stage.stream().filter(one -> !(one instanceof Step.Edit))
+            .sorted(Comparator.comparing(one -> !(one instanceof Step.Cut))).toList()) {
             progress.apply(step);
             if (step instanceof Step.Start && progress.isBlocked(step.node())) {
                 return Optional.of(new Objection(Flaw.STAYS_BLOCKED, List.of()));

@@ -20,6 +20,10 @@ public sealed interface Step {
     record Serve(int node, String partition, ReplicaLog log) implements Step {
     }
 
+    /** Moves or writes a file or folder. Its place is the label of its log directory, a slash, and its path in there. */
+    record Edit(int node, String place) implements Step {
+    }
+
     /** Appends the batch to the metadata log of a stopped controller. */
     record Install(int node, RepairBatch batch) implements Step {
     }
