@@ -63,6 +63,10 @@ final class RecoveryActions {
         stop(obstacles.stream().filter(action -> action.type() == Type.KEEP_DOWN).flatMap(action -> action.nodes().stream()));
         recovery.voters().forEach(this::setUpVoter);
         actions.add(new Action(Type.VERIFY, List.of(), "", List.of(), voters.stream().map(tasks::isPlaced).toList()));
+        if (tasks.blocksVoters()) {
+            actions.add(new Action(Type.RELEASE_CONTROLLERS, voters, "Lift the block. The command needs the joined verified.txt, "
+                + "and refuses unless every voter has the new log.", List.of(), voters.stream().map(tasks::release).toList()));
+        }
         actions.add(Action.start(starting).with(tasks.startVoters(starting)));
         actions.add(Action.of(Type.WAIT, starting.subList(0, 1), "Wait until the quorum has a leader.")
             .with(tasks.waitForLeader(starting)));
@@ -129,10 +133,10 @@ final class RecoveryActions {
             text += " Keep `zookeeper.metadata.migration.enable=true` and the other settings for ZooKeeper.";
         }
         actions.add(new Action(Type.CHANGE_SETTING, List.of(id), text, settings(voter), List.of()));
+        Step install = new Step.Install(id, recovery.preparation().repair());
         actions.add(Action.of(Type.PLACE_RECOVERED_LOG, List.of(id), "Put the new metadata log in place. The old one is moved "
-            + "to OLD.")
-            .with(tasks.place(voter)
-                .causing(List.of(new Step.Install(id, recovery.preparation().repair()), new Step.Release(id)))));
+            + "to OLD." + (tasks.blocksVoters() ? " This blocks the controller." : ""))
+            .with(tasks.place(voter).causing(tasks.blocksVoters() ? List.of(install) : List.of(install, new Step.Release(id)))));
     }
 
     private String quorumAdvice() {

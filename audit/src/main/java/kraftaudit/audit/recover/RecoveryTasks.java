@@ -12,6 +12,7 @@ import kraftaudit.audit.fix.Content;
 import kraftaudit.audit.quote.Quote;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.repair.FixProgram;
+import kraftaudit.replay.crash.Step;
 
 /** What the script does in each step of a recovery. The functions are in {@code recovery.sh}. */
 final class RecoveryTasks {
@@ -57,8 +58,21 @@ final class RecoveryTasks {
         // A dynamic quorum knows a voter by its directory id, which older releases did not write.
         boolean newIdentity = voter.fresh() || plan.dynamic() && voter.identity().isEmpty();
         lines.add(newIdentity ? "place_log with-identity" : "place_log");
+        if (blocksVoters()) {
+            lines.add("block_voter");
+        }
         lines.add("mark_done");
         return on(List.of(voter.voter().id()), lines);
+    }
+
+    /** Voters that still have the old log could form a quorum. One with the new log would then unseat it, and they would halt. */
+    boolean blocksVoters() {
+        return plan.voters().size() > 1;
+    }
+
+    Task release(int voter) {
+        return on(List.of(voter), List.of("must_be_own_directory", "must_know_new_quorum",
+            Task.call("release_voter", newLog))).causing(List.of(new Step.Release(voter)));
     }
 
     /** It only looks, so it ignores the dry run that a verification asks for. */

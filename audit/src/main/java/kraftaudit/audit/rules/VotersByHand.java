@@ -2,12 +2,17 @@ package kraftaudit.audit.rules;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.ClusterInput;
+import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
@@ -87,17 +92,19 @@ final class VotersByHand {
 
     static void none(ClusterInput input, Verdict verdict) {
         Set<Integer> epochs = epochs(input.cluster());
+        List<Assessment> explained = epochs.isEmpty() || Traces.ofUnfinishedRecovery(input.analysis()).isEmpty() ? List.of()
+            : List.of(Assessment.of(Urgency.ACT_NOW, Traces.RECOVERY, "").as(Assessment.Role.DETAIL));
         for (ClusterInput.Own own : input.lineages()) {
             Optional<VoterSet> before = Optional.empty();
             for (Step<VoterSet> step : own.branch().state().voters().steps()) {
                 if (step.value().isPresent() && own.has(step.offset())) {
                     verdict.examined();
                     if (epochs.contains(step.record().epoch())) {
-                        verdict.broken(Where.cause(step.record()), "voters set by hand at offset " + step.offset(),
-                            "a record that a leader wrote",
+                        verdict.broken(Severity.IRREGULAR, Where.cause(step.record()),
+                            "voters set by hand at offset " + step.offset(), "a record that a leader wrote",
                             VoterSets.ids(step.value().get()) + before.map(set -> " in place of " + VoterSets.ids(set)).orElse("")
                                 + ", in epoch " + step.record().epoch() + (hasLeader(own, step.record().epoch())
-                                ? ", whose leader could not change them" : ", which never had a leader"));
+                                ? ", whose leader could not change them" : ", which never had a leader"), explained);
                     }
                 }
                 before = step.value();

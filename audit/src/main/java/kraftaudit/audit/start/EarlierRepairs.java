@@ -50,6 +50,7 @@ final class EarlierRepairs {
         repairs.with(Trace.BLOCKED).forEach(node -> found.add(repairs.blocked(node)));
         repairs.marks.forEach(mark -> found.add(repairs.done(mark)));
         repairs.stuck().ifPresent(found::add);
+        BegunRecovery.of(analysis).ifPresent(found::add);
         return found;
     }
 

@@ -19,6 +19,8 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.replicas.Elections;
+import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
@@ -102,10 +104,8 @@ final class MissingMessages {
         boolean compacted = model.outlooks().get(partition.name()).partition().filter(analysis.replicas()::mayBeCompacted)
             .isPresent();
         Offsets perhapsCleaned = compacted ? absent.below(log.synced()) : Offsets.NONE;
-        Offsets missing = absent.minus(perhapsCleaned);
-        if (!missing.isEmpty()) {
-            (hasCrashed(witness.broker()) ? committed : ifCrashed).put(partition.name(), missing);
-        }
+        note(partition, witness.broker(), absent.minus(perhapsCleaned));
+        partition.replicas().forEach(replica -> examineOldBranch(partition, replica, log.start(), onDisks));
         Offsets gaps = log.gaps().from(highWatermark).minus(onDisks).plus(perhapsCleaned);
         if (!gaps.isEmpty()) {
             inGaps.put(partition.name(), gaps);
@@ -121,6 +121,34 @@ final class MissingMessages {
             folder.disk().filter(disk -> !disk.stoppedInOrder()).flatMap(disk -> disk.recovered(folder.folder().orElseThrow()))
                 .flatMap(recovered -> recovered.openTransactions().stream().findFirst())
                 .ifPresent(offset -> openTransactions.put(partition.name(), offset));
+        }
+    }
+
+    private void note(Partition partition, int witness, Offsets missing) {
+        if (!missing.isEmpty()) {
+            (hasCrashed(witness) ? committed : ifCrashed).merge(partition.name(), missing, Offsets::plus);
+        }
+    }
+
+    /**
+     * The model forgets a high watermark from before an unclean election, because no leader has to reach it any more. It still
+     * proves that those offsets were committed. Records of the new leader at the same offsets are other messages.
+     */
+    private void examineOldBranch(Partition partition, ClusterAtEnd.Replica replica, long start, Offsets onDisks) {
+        Outlook outlook = model.outlooks().get(partition.name());
+        Optional<Replica> folder = outlook.served(replica.broker());
+        Optional<Elections.Election> election = folder
+            .flatMap(found -> analysis.replicas().elections().after(outlook.partition().orElseThrow(), found));
+        if (election.isEmpty() || !analysis.replicas()
+            .hasOwnHighWatermark(analysis.replicas().node(replica.broker()).orElseThrow().node(), folder.get().folder().get())) {
+            return;
+        }
+        Offsets older = new Offsets(onDisks.stretches().stream().filter(held -> held.epoch() < election.get().epoch()).toList());
+        Offsets missing = Offsets.between(Math.max(start, replica.log().orElseThrow().end()),
+            folder.get().folder().get().highWatermark().orElse(0)).minus(older);
+        if (!missing.isEmpty()) {
+            witnesses.put(partition.name(), folder.get());
+            note(partition, replica.broker(), missing);
         }
     }
 

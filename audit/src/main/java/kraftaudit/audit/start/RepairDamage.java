@@ -43,7 +43,8 @@ final class RepairDamage {
     }
 
     static List<Problem> of(Analysis analysis) {
-        if (analysis.recovery().isPresent() || Traces.marks(analysis.cluster()).findAny().isEmpty()) {
+        if (analysis.recovery().isPresent() || Traces.marks(analysis.cluster()).findAny().isEmpty()
+            || !Traces.ofUnfinishedRecovery(analysis).isEmpty()) {
             return List.of();
         }
         RepairDamage damage = new RepairDamage(analysis);

@@ -165,6 +165,25 @@ place_log() {
   fi
 }
 
+# Kafka cannot load a metadata log with a file of this name.
+block_voter() {
+  [ -z "$DRY_RUN" ] || return 0
+  echo 'kraft-audit keeps this voter from starting until the recovery is verified. A later step of the plan takes this file away.' \
+    >"$log/0-REPAIR-IN-PROGRESS.log"
+  sync "$log/0-REPAIR-IN-PROGRESS.log" "$log" 2>/dev/null || sync
+}
+
+awaits_release() {
+  grep -qs '^kraft-audit keeps this voter' "$log/0-REPAIR-IN-PROGRESS.log"
+}
+
+# release_voter CONTENT...
+release_voter() {
+  [ -n "$DRY_RUN" ] || awaits_release || { echo "node $node: done before"; return; }
+  must_have_whole_log "$@"
+  run rm "$log/0-REPAIR-IN-PROGRESS.log"
+}
+
 mark_done() {
   run touch "$keep/done"
   [ -n "$DRY_RUN" ] || echo "node $node: done. Any old metadata log is now in $keep/before"
@@ -210,7 +229,8 @@ must_have_done() {
 }
 
 must_know_new_quorum() {
-  [ ! -e "$log/0-REPAIR-IN-PROGRESS.log" ] || [ -n "$DRY_RUN" ] || no 'the step that replaces the metadata log did not finish'
+  [ ! -e "$log/0-REPAIR-IN-PROGRESS.log" ] || [ -n "$DRY_RUN" ] || awaits_release ||
+    no 'the step that replaces the metadata log did not finish'
   [ -n "$DRY_RUN" ] || [ "$(known_epoch)" -ge "$new_epoch" ] || no 'this is still the old metadata log'
 }
 
@@ -221,6 +241,7 @@ skip_if_running() {
 
 start_node() {
   [ -n "$DRY_RUN" ] || must_be_own_directory
+  [ -n "$DRY_RUN" ] || ! awaits_release || no 'this voter is still blocked: verify the recovery, and lift the block first'
   [ ! -d "$keep" ] || [ -e "$keep.segments" ] || run note_segments
   if [ -n "${START:-}" ]; then run sh -c "$START"; else run "$(kafka_script server-start)" -daemon "$CONFIG_AS_GIVEN"; fi
 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PlanStepsTest {
     private static final String LOG = "__cluster_metadata-0";
     private static final String PLACE = "Put the new";
+    private static final String RELEASE = "Lift the block";
     private static final String START = "Start ";
     private static final String TAKE_BACK = "Restore the original folder";
     private static final String REJOIN = "Only then start";
@@ -98,13 +99,31 @@ final class PlanStepsTest {
         works(node(1, "node1"), verify);
         refuses(node(2, "node2"), verify.replace(" >> verified.txt", ""), "still the old metadata log");
         refuses(node(1, "node1"), verdict, "not verified on these nodes: 2");
+        refuses(node(1, "node1"), command(RELEASE), "not verified on these nodes: 2");
+        refuses(node(1, "node1"), command(START), "still blocked");
         works(node(2, "node2"), command(PLACE));
         works(node(2, "node2"), verify);
         changesNothing(node(1, "node1"), verdict, "The repair is complete");
+        assertTrue(Files.exists(folder.resolve("the nodes/node1/" + LOG + "/0-REPAIR-IN-PROGRESS.log")));
+        works(node(1, "node1"), command(RELEASE));
+        assertEquals(files("recovered/node1/" + LOG), files("the nodes/node1/" + LOG));
+        changesNothing(node(1, "node1"), command(RELEASE), "done before");
+        changesNothing(node(1, "node1"), command(PLACE), "done before");
+        works(node(1, "node1"), command(START));
         Files.delete(folder.resolve("the nodes/node2/" + LOG + "/00000000000000000000.log"));
         refuses(node(2, "node2"), command(PLACE), "has changed since it was put in place");
+        refuses(node(2, "node2"), command(RELEASE), "has changed since it was put in place");
         works(node(2, "node2"), verify + " || :");
         refuses(node(1, "node1"), verdict, "not verified on these nodes: 2");
+    }
+
+    @Test
+    void aBlockedVoterGoesBack() throws Exception {
+        recover("static-3.9", "1,2");
+        Map<String, Integer> before = files("the nodes");
+        works(node(1, "node1"), command(PLACE));
+        works(node(1, "node1"), PrintedPlan.back("restore"));
+        assertEquals(before, files("the nodes"));
     }
 
     @ParameterizedTest
@@ -177,6 +196,7 @@ final class PlanStepsTest {
         refuses(node(1, "node2"), place, "not a log directory of node 1");
         refuses(node(7, "node2"), place, "is not empty");
         works(node(7, "node7"), place);
+        Files.delete(folder.resolve("the nodes/node7/" + LOG + "/0-REPAIR-IN-PROGRESS.log"));
         assertEquals(files("recovered/node7"), files("the nodes/node7"));
         Map<String, String> node = node(1, "node1");
         refuses(node, command(REJOIN), "Run it on a node that the step names");

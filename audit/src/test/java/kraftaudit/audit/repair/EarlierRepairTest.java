@@ -10,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action.Type;
@@ -100,6 +102,32 @@ class EarlierRepairTest {
         Planned.unpack("old-plan-says-complete", folder);
         String said = follow(folder.resolve("crash"), folder.resolve("crash-2"), List.of(1, 2, 3));
         assertTrue(said.contains("the plan is spent") && !said.contains("The repair is complete"), said);
+    }
+
+    @Test
+    void aHighWatermarkFromBeforeAnUncleanElectionProvesALoss() throws Exception {
+        Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");
+        PrintWriter nowhere = new PrintWriter(new StringWriter());
+        CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", copies.toString()}, nowhere, nowhere);
+        assertEquals(List.of("pay-1,LOST,,40,46"), Files.readAllLines(folder.resolve("fix/offsets.csv")).stream()
+            .filter(row -> row.contains("pay-1,LOST")).map(row -> row.substring(row.indexOf("pay-1"))).toList());
+    }
+
+    @Test
+    void plansForTheSameMetadataLogsHaveFoldersOfTheirOwn() throws Exception {
+        Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");
+        List<String> names = new ArrayList<>(List.of(folderOf(Planned.of(copies)), folderOf(Planned.stopped(copies))));
+        assertEquals(names.get(1), folderOf(Planned.stopped(copies)));
+        Files.move(copies.resolve("node2/data/pay-0"), folder.resolve("pay-0"));
+        names.add(folderOf(Planned.stopped(copies)));
+        Files.write(copies.resolve("node2/data/pay-1/00000000000000000000.log"), new byte[0]);
+        names.add(folderOf(Planned.stopped(copies)));
+        assertEquals(names.size(), Set.copyOf(names).size(), names::toString);
+    }
+
+    private static String folderOf(Planned planned) {
+        return planned.triage().plan().stream().flatMap(step -> step.commands().stream())
+            .flatMap(command -> Pattern.compile("fix-\\w+").matcher(command).results()).findFirst().orElseThrow().group();
     }
 
     /** Runs the script of the plan for some copies on nodes, and returns what it prints. */

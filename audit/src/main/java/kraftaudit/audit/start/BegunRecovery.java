@@ -1,0 +1,43 @@
+package kraftaudit.audit.start;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.Traces;
+import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
+
+/** N06: a recovered log is on some nodes, and no quorum has started from it. Only that recovery's own plan knows what is left. */
+final class BegunRecovery {
+    private BegunRecovery() {
+    }
+
+    static Optional<Problem> of(Analysis analysis) {
+        List<Integer> placed = Traces.ofUnfinishedRecovery(analysis);
+        if (placed.isEmpty()) {
+            return Optional.empty();
+        }
+        Nodes nodes = Nodes.of(analysis);
+        List<Integer> others = analysis.replicas().nodes().stream().map(BrokerCopy::id).filter(id -> !placed.contains(id))
+            .toList();
+        String what = "a recovery was begun and is not finished: " + nodes.name(placed) + Names.verb(placed.size(), "has", "have")
+            + " the recovered metadata log, " + (others.isEmpty() ? "and the block is not lifted everywhere"
+            : "and " + nodes.name(others) + Names.verb(others.size(), "does", "do") + " not");
+        Assessment assessment = Assessment.of(Urgency.ACT_NOW, Traces.RECOVERY, IncidentWords.sentence(what)).about(placed)
+            .as(Assessment.Role.CAUSE)
+            .because("Nodes with the old log can form a quorum of their own. The recovered log has a much higher leader epoch, "
+                + "so it would win the next election, and they would halt.")
+            .needs(Action.of(Action.Type.HOLD, "Start no node, except by the steps of that recovery."))
+            .needs(Action.of(Action.Type.CHECK, "Finish the recovery: follow PLAN.md in the folder that was written for it, from "
+                + "its first step and with the same OLD. The script skips what is done. If that folder is lost, run this "
+                + "command with the voters that you want, and follow its plan instead.").tool("recover", "--voters IDS --plan"));
+        return Optional.of(new Problem(CrashChecks.RULE, Problem.Effect.ENDANGERS, placed.get(0), Where.nowhere(), what,
+            List.of(), Optional.of(assessment)));
+    }
+}

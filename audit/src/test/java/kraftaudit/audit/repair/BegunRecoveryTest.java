@@ -1,0 +1,54 @@
+package kraftaudit.audit.repair;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.cli.CommandLineTool;
+import kraftaudit.replay.crash.Step;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Copies that were taken while {@code recover}'s new log was on only some of the nodes. */
+class BegunRecoveryTest {
+    private static final String LOG = "__cluster_metadata-0";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--margin=10", "--dynamic"})
+    void noNodeIsStartedAndNoRepairIsWritten(String option) throws Exception {
+        Path copies = Planned.unpack("old-plan-says-complete", folder).resolve("crash");
+        Path recovered = recover(copies, option, "recovered");
+        for (List<Integer> placed : List.of(List.of(2), List.of(2, 3), List.of(1, 2, 3))) {
+            String node = "node" + List.of(2, 3, 1).get(placed.size() - 1);
+            Files.move(copies.resolve(node + "/data/" + LOG), folder.resolve("old-" + node));
+            Files.move(recovered.resolve(node + "/" + LOG), copies.resolve(node + "/data/" + LOG));
+            if (placed.size() == 3) {
+                Files.createFile(copies.resolve(node + "/data/" + LOG + "/0-REPAIR-IN-PROGRESS.log"));
+            }
+            for (Planned planned : List.of(Planned.of(copies), Planned.stopped(copies))) {
+                assertEquals(placed, planned.first().nodes());
+                assertEquals(Type.HOLD, planned.types().get(0));
+                assertEquals(List.of(), planned.effects(Step.class));
+            }
+        }
+        assertTrue(Files.readString(recover(copies, option, "again").resolve("fix.sh")).contains("place_log"),
+            "a new recovery takes the place of one whose folder is lost");
+    }
+
+    private Path recover(Path copies, String option, String name) {
+        StringWriter said = new StringWriter();
+        Path output = folder.resolve(name);
+        assertEquals(0, CommandLineTool.run(new String[] {"recover", copies.toString(), "--voters=1,2,3", "--accept-loss", option,
+            "--output", output.toString()}, new PrintWriter(said), new PrintWriter(said)), said::toString);
+        return output;
+    }
+}
