@@ -16,6 +16,8 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 /** Judges the metadata of a cluster by its files and by Kafka's own complaints. */
 final class MetadataJudge {
     private static final Pattern FAULT = Pattern.compile("ERROR Encountered (fatal|metadata \\w+|quorum controller) fault.*");
+    /** The drill starts blocked controllers to see that they refuse. Only such a process may log a fault. */
+    private static final String REFUSAL = "For input string: \"0-REPAIR-IN-PROGRESS\"";
 
     private MetadataJudge() {
     }
@@ -30,7 +32,8 @@ final class MetadataJudge {
                 .filter(batch -> !seen.computeIfAbsent(batch.getKey(), offset -> batch.getValue()).equals(batch.getValue()))
                 .findFirst().ifPresent(batch -> faults.add("the metadata log of node " + node + " differs from another one at "
                     + "offset " + batch.getKey()));
-            FAULT.matcher(Files.readString(folder.resolve("logs/server.log"))).results().findFirst()
+            Stream.of(Files.readString(folder.resolve("logs/server.log")).split("Registered signal handlers"))
+                .filter(process -> !process.contains(REFUSAL)).flatMap(process -> FAULT.matcher(process).results()).findFirst()
                 .ifPresent(line -> faults.add("node " + node + " logged: " + line.group()));
         }
         return faults;
