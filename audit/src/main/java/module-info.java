@@ -36,6 +36,7 @@ module kraftaudit.audit {
     exports kraftaudit.audit.logs to kraftaudit.gui;
     exports kraftaudit.audit.nodes to kraftaudit.gui;
     exports kraftaudit.audit.quorum to kraftaudit.gui;
+    exports kraftaudit.audit.quorum.rows to kraftaudit.gui;
     exports kraftaudit.audit.quote to kraftaudit.gui;
     exports kraftaudit.audit.watermarks to kraftaudit.gui;
 

@@ -20,18 +20,30 @@ import kraftaudit.replay.nodes.CauseKind;
  * @param incident   the incident that it tells, if any
  * @param causeKind  such as {@code KILLED}, {@code DISK_FULL} or {@code NOT_SHOWN}; later releases can add kinds
  * @param causeNodes the nodes at which the cause lies; empty if it lies with the whole cluster, or that is unknown
+ * @param shortWhy   the cause alone, in at most three sentences
+ * @param related    a sentence for each other trouble that has the same cause
  */
 public record Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time,
                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Finding> findings,
                         Optional<Incident> incident,
-                        String causeKind, List<Integer> causeNodes) {
+                        String causeKind, List<Integer> causeNodes, List<String> shortWhy, List<String> related) {
     public Diagnosis {
+        shortWhy = List.copyOf(shortWhy);
+        related = List.copyOf(related);
         why = List.copyOf(why);
         nodes = List.copyOf(nodes);
         partitions = List.copyOf(partitions);
         evidence = List.copyOf(evidence);
         findings = List.copyOf(findings);
         causeNodes = List.copyOf(causeNodes);
+    }
+
+    /** A diagnosis whose explanation has no shorter form. */
+    public Diagnosis(Urgency urgency, String clusterId, String summary, List<String> why, OptionalLong time, List<Integer> nodes,
+                     List<String> partitions, List<String> evidence, List<Finding> findings, Optional<Incident> incident,
+                     String causeKind, List<Integer> causeNodes) {
+        this(urgency, clusterId, summary, why, time, nodes, partitions, evidence, findings, incident, causeKind, causeNodes, why,
+            List.of());
     }
 
     /** A diagnosis whose cause is not shown. */

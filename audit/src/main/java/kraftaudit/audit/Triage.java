@@ -18,11 +18,12 @@ import kraftaudit.audit.analysis.Urgency;
  * @param files     what that script needs beside it
  * @param effects   what the plan does to each cluster, by cluster id
  * @param newVoters those of the recovery in which the plan for a cluster ends, if it leaves nothing to choose; by cluster id
+ * @param question  the one of the diagnoses that says that a start can do harm if the cluster has crashed
  */
 @SuppressWarnings("exports")
 public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
                      Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects,
-                     Map<String, List<Integer>> newVoters) {
+                     Map<String, List<Integer>> newVoters, Optional<Diagnosis> question) {
     /** Nothing was examined. */
     public static final Triage NONE = new Triage(List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
@@ -36,10 +37,10 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
         newVoters = Map.copyOf(newVoters);
     }
 
-    /** With a plan that ends in no recovery. */
+    /** With a plan that ends in no recovery, and without a question. */
     public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
         Optional<String> script, List<Attachment> files, Map<String, List<Step>> effects) {
-        this(diagnoses, plan, examined, notes, script, files, effects, Map.of());
+        this(diagnoses, plan, examined, notes, script, files, effects, Map.of(), Optional.empty());
     }
 
     /** Without the effects of the plan. */
@@ -52,6 +53,11 @@ public record Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examin
     public Triage(List<Diagnosis> diagnoses, List<PlanStep> plan, List<Examined> examined, List<Finding> notes,
         Optional<String> script) {
         this(diagnoses, plan, examined, notes, script, List.of());
+    }
+
+    /** The diagnoses that hold whether the cluster is running or has crashed. */
+    public List<Diagnosis> certain() {
+        return diagnoses.stream().filter(diagnosis -> question.filter(asked -> asked == diagnosis).isEmpty()).toList();
     }
 
     /** That of the first diagnosis. */

@@ -56,6 +56,6 @@ class NewTroubleTest {
             Pipe.load(List.of(Captures.folder("orderly-end")), Pipe.Settings.defaults()));
         Answers answers = Answers.of(report);
         assertTrue(answers.lead().startsWith("Do not start any node yet") && answers.lead().contains("N99"), answers.lead());
-        assertEquals(List.of("HOLD"), answers.triage().plan().stream().map(PlanStep::action).toList());
+        assertEquals(List.of("HOLD", "FOLLOW_UP"), answers.triage().plan().stream().map(PlanStep::action).toList());
     }
 }

@@ -7,10 +7,10 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.explore.Explorer;
-import kraftaudit.audit.quorum.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
@@ -52,7 +52,7 @@ final class CursorStrip extends HBox {
         }
         Optional<QuorumRow> row = explorer.quorumAt(StatePane.highWatermark(model, h)).stream().findFirst();
         fact("Cluster id check", row.map(QuorumWords::check).orElse("not examined"),
-            row.filter(its -> its.clusterIdResult() == ClusterIdSpan.Result.FAIL).isPresent());
+            row.filter(its -> its.clusterIdResult() == ClusterIdCheck.Result.FAIL).isPresent());
     }
 
     private String place(long h, boolean lost) {

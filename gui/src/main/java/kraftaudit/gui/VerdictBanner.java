@@ -22,7 +22,7 @@ import kraftaudit.audit.answers.Readiness;
 import kraftaudit.audit.answers.RecoverFrom;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.diagnosis.Sources;
-import kraftaudit.audit.quorum.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.words.CoverageWords;
 

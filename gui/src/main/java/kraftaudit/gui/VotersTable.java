@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Branch;

@@ -36,7 +36,7 @@ record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimit
             new ReplayOptions(all, old.highWatermark(), old.staticVoters()), settings.threads(), settings.logZones(),
             settings.readsTextLogs());
         List<String> words = new ArrayList<>(options);
-        words.removeIf(word -> word.equals(STOPPED) || word.startsWith(STOPPED + "="));
+        words.removeIf(word -> word.equals(STOPPED) || word.startsWith(STOPPED + "=") || word.startsWith("--running"));
         if (all) {
             words.add(STOPPED);
         }

@@ -11,15 +11,24 @@ import java.util.OptionalInt;
  * @param highWatermark a high watermark that was recorded
  * @param staticVoters  node ids of controller.quorum.voters; empty if not given
  * @param stoppedNodes  ids of single nodes that were stopped when they were copied. No proof uses them
+ * @param running       the cluster was running when it was copied, though single nodes may have been down
+ * @param runningNodes  ids of single nodes that were running when they were copied
  */
 public record ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWatermark, List<Integer> staticVoters,
-                            List<Integer> stoppedNodes) {
+                            List<Integer> stoppedNodes, boolean running, List<Integer> runningNodes) {
     /** Nothing beyond the files. */
     public static final ReplayOptions NONE = new ReplayOptions(false, Optional.empty(), List.of());
 
     public ReplayOptions {
         staticVoters = List.copyOf(staticVoters);
         stoppedNodes = List.copyOf(stoppedNodes);
+        runningNodes = List.copyOf(runningNodes);
+    }
+
+    /** Options that call nothing running. */
+    public ReplayOptions(boolean stopped, Optional<OperatorWatermark> highWatermark, List<Integer> staticVoters,
+                         List<Integer> stoppedNodes) {
+        this(stopped, highWatermark, staticVoters, stoppedNodes, false, List.of());
     }
 
     /** Options that name no single node as stopped. */

@@ -29,6 +29,10 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
     /** The way out for a node that is held for its faulty metadata log. */
     public static final Action REFETCH = of(Type.REFETCH_METADATA, "Once the other voters have a leader, move "
         + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");
+    /** The step after a loss of messages, which can have taken the end of a transaction. */
+    public static final Action FIND_HANGING = of(Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each "
+        + "broker. The tool only lists those that are older than 15 minutes. End each with `kafka-transactions.sh abort`.")
+        .run("kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID");
 
     public Action {
         nodes = nodes.stream().filter(node -> node >= 0).distinct().sorted().toList();

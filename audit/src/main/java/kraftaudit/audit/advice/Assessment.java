@@ -18,10 +18,11 @@ import kraftaudit.replay.nodes.Blame;
  * @param partitions the names of all partitions that have this urgency
  * @param evidence   places beyond that of the finding, such as {@code node2/logs/server.log:48211}
  * @param blame      the kind of its cause; if it is empty, the rule's page or the incident decides
+ * @param gist       the cause alone, for the first screen; if it is empty, the first sentences of {@code why} serve
  */
 public record Assessment(Urgency urgency, Object rootCause, Role role, String summary, List<String> why, OptionalLong time,
                          List<Integer> nodes, List<String> partitions, List<String> evidence, List<Action> actions,
-                         Optional<Blame> blame) {
+                         Optional<Blame> blame, Optional<List<String>> gist) {
     public Assessment {
         why = List.copyOf(why);
         nodes = List.copyOf(nodes);
@@ -44,8 +45,11 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
 
     public static Assessment of(Urgency urgency, Object rootCause, String summary) {
         return new Assessment(urgency, rootCause, Role.PLAIN, summary, List.of(), OptionalLong.empty(), List.of(), List.of(),
-            List.of(), List.of(), Optional.empty());
+            List.of(), List.of(), Optional.empty(), Optional.empty());
     }
+
+    /** The root cause of something that only the operator can tell. The headline asks it. */
+    public enum Question { RUNNING_OR_CRASHED }
 
     /** A root cause of its own that belongs to an incident. */
     public record PartOf(Incident incident, Object part) {
@@ -70,28 +74,38 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
     }
 
     public Assessment as(Role other) {
-        return new Assessment(urgency, rootCause, other, summary, why, time, nodes, partitions, evidence, actions, blame);
+        return new Assessment(urgency, rootCause, other, summary, why, time, nodes, partitions, evidence, actions, blame, gist);
     }
 
     public Assessment blaming(Blame cause) {
         return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, actions,
-            Optional.of(cause));
+            Optional.of(cause), gist);
     }
 
     /** The same, as one event with other root causes. */
     public Assessment joining(List<Object> others) {
         return new Assessment(urgency, new Joined(concat(rootCauses(), others)), role, summary, why, time, nodes, partitions,
-            evidence, actions, blame);
+            evidence, actions, blame, gist);
     }
 
     public Assessment saying(String other) {
-        return new Assessment(urgency, rootCause, role, other, why, time, nodes, partitions, evidence, actions, blame);
+        return new Assessment(urgency, rootCause, role, other, why, time, nodes, partitions, evidence, actions, blame, gist);
     }
 
     /** With further sentences about the cause. */
     public Assessment because(List<String> sentences) {
         return new Assessment(urgency, rootCause, role, summary, concat(why, sentences), time, nodes, partitions, evidence,
-            actions, blame);
+            actions, blame, gist);
+    }
+
+    public Assessment inShort(List<String> cause) {
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, actions, blame,
+            Optional.of(List.copyOf(cause)));
+    }
+
+    /** With sentences that change how the headline is to be read, and so stay on the first screen. */
+    public Assessment noting(List<String> sentences) {
+        return because(sentences).inShort(concat(sentences, gist.orElse(why)));
     }
 
     public Assessment because(String sentence) {
@@ -101,26 +115,26 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
     /** @param timestamp negative if it is unknown */
     public Assessment at(long timestamp) {
         OptionalLong known = timestamp < 0 ? OptionalLong.empty() : OptionalLong.of(timestamp);
-        return new Assessment(urgency, rootCause, role, summary, why, known, nodes, partitions, evidence, actions, blame);
+        return new Assessment(urgency, rootCause, role, summary, why, known, nodes, partitions, evidence, actions, blame, gist);
     }
 
     public Assessment about(List<Integer> ids) {
         List<Integer> known = ids.stream().filter(id -> id >= 0).toList();
-        return new Assessment(urgency, rootCause, role, summary, why, time, known, partitions, evidence, actions, blame);
+        return new Assessment(urgency, rootCause, role, summary, why, time, known, partitions, evidence, actions, blame, gist);
     }
 
     public Assessment affecting(List<String> names) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, names, evidence, actions, blame);
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, names, evidence, actions, blame, gist);
     }
 
     public Assessment shownBy(List<String> places) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, places, actions, blame);
+        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, places, actions, blame, gist);
     }
 
     /** With further actions. */
     public Assessment needs(List<Action> more) {
         return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, concat(actions, more),
-            blame);
+            blame, gist);
     }
 
     public Assessment needs(Action action) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Severity;
@@ -18,6 +19,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.Diagnoser;
 import kraftaudit.audit.diagnosis.Sources;
 import kraftaudit.audit.words.CoverageWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.replay.Status;
 
 /**
@@ -83,7 +85,23 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
     }
 
     private static String lead(Triage triage) {
-        return triage.diagnoses().isEmpty() ? Sources.allClear(triage.examined()) : triage.diagnoses().get(0).summary();
+        List<Diagnosis> certain = triage.certain();
+        if (triage.question().isEmpty()) {
+            return certain.isEmpty() ? Sources.allClear(triage.examined()) : certain.get(0).summary();
+        }
+        return certain.isEmpty() ? Sources.allClear(triage.examined(), ", if the cluster is running") + " "
+            + ifCrashed("it", triage.question().get())
+            : certain.get(0).summary() + " " + ifCrashed("the cluster", triage.question().get());
+    }
+
+    private static String ifCrashed(String cluster, Diagnosis question) {
+        return "If " + cluster + " has crashed, do not start it yet: that can destroy acknowledged messages in "
+            + Names.count(question.partitions().size(), "partition") + ".";
+    }
+
+    /** What to say before the first diagnosis if the files do not tell a running cluster from a crashed one. */
+    public Optional<String> warning() {
+        return triage.question().map(question -> ifCrashed("the cluster", question));
     }
 
     /** The same answers, with options such as {@code --stopped} in each command of the plan that reads the copies again. */
@@ -94,7 +112,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             .toList();
         return new Answers(headline, worst, clusters, shared, told,
             new Triage(triage.diagnoses(), plan, triage.examined(), triage.notes(), triage.script(), triage.files(),
-                triage.effects(), triage.newVoters()));
+                triage.effects(), triage.newVoters(), triage.question()));
     }
 
     /** The summary of the first diagnosis, or that no problem was found. */

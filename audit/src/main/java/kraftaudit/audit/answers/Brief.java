@@ -10,6 +10,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.record.Profile;
@@ -27,8 +28,12 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
         if (recommendsSource()) {
             rows.add(new NodeAnswer(answers.recoverFrom().question(), source(), ""));
         }
-        if (triage.diagnoses().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
-            rows.addAll(answers.overview().facts());
+        // The old log of a reformatted quorum does not show the present.
+        if (reformatted.stream().noneMatch(pair -> pair.old() == history())) {
+            new NodeTable(report.analysis()).rows().forEach(row -> rows.add(new NodeAnswer(row.name(), row.words(), "")));
+        }
+        if (triage.certain().stream().allMatch(diagnosis -> diagnosis.urgency() == Urgency.OVER)) {
+            ClusterFacts.open(report.analysis()).stream().map(NodeAnswer::doubt).forEach(rows::add);
         }
         doubts().stream().map(NodeAnswer::doubt).forEach(rows::add);
         return rows;

@@ -10,7 +10,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Triage;
 import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -68,7 +68,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         Nodes nodes = Nodes.of(report.analysis());
         RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(),
             nodes::brief);
-        Readiness kip1262 = Readiness.of(QuorumTable.undated(report));
+        Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
         Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));

@@ -6,18 +6,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.EndState;
-import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
-import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.nodes.QuorumAtEnd;
-import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Kind;
 
-/** What a cluster is at the end of its log. A screen without trouble says this, and what it could not decide. */
+/** What a cluster is at the end of its log. A screen without trouble says what it could not decide. */
 final class ClusterFacts {
     private ClusterFacts() {
     }
@@ -26,24 +23,7 @@ final class ClusterFacts {
         if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
             return List.of();
         }
-        return Stream.<Answer>concat(Stream.of(leader(analysis), size(analysis), history(analysis)).flatMap(Optional::stream),
-            open(analysis).stream().map(NodeAnswer::doubt)).toList();
-    }
-
-    private static Optional<NodeAnswer> leader(Analysis analysis) {
-        Nodes nodes = Nodes.of(analysis);
-        List<Term> terms = Histories.of(analysis).terms();
-        if (terms.isEmpty() || terms.get(terms.size() - 1).epoch() != analysis.last().epoch()) {
-            return analysis.cluster().main().flatMap(main -> Leader.of(analysis.cluster(), main, analysis.last().epoch()))
-                .map(leader -> new NodeAnswer("Last leader", nodes.name(List.of(leader.id())), "elected before the oldest "
-                    + "record in the files"));
-        }
-        Term last = terms.get(terms.size() - 1);
-        boolean fromStart = analysis.coverage().from().filter(from -> from.offset() == 0).isPresent();
-        String reason = terms.size() == 1 && fromStart ? "the only leader so far, elected at " + TimeWords.second(last.elected())
-            : "elected at " + TimeWords.second(last.elected())
-                + (terms.size() == 1 ? "" : "; the log has " + Names.count(terms.size(), "election"));
-        return Optional.of(new NodeAnswer("Last leader", nodes.name(List.of(last.leader())), reason));
+        return Stream.<Answer>concat(size(analysis).stream(), open(analysis).stream().map(NodeAnswer::doubt)).toList();
     }
 
     private static Optional<NodeAnswer> size(Analysis analysis) {
@@ -53,26 +33,15 @@ final class ClusterFacts {
         return Optional.of(new NodeAnswer("Size", size, ""));
     }
 
-    private static Optional<NodeAnswer> history(Analysis analysis) {
-        return analysis.coverage().from().filter(from -> TimeWords.isTime(from.timestamp())).map(from -> {
-            String age = TimeWords.lasted(Math.max(0, analysis.last().timestamp() - from.timestamp()));
-            return new NodeAnswer("History", "The metadata log covers the " + (from.offset() == 0 ? "cluster's first " : "last ")
-                + age + ". Run `kraft-audit changes` to see what happened.", "");
-        });
-    }
-
-    private static List<String> open(Analysis analysis) {
+    static List<String> open(Analysis analysis) {
+        if (analysis.end().isEmpty() || analysis.last().offset() < 0) {
+            return List.of();
+        }
         EndState end = EndState.of(analysis);
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         List<String> open = new ArrayList<>();
         if (quorum.voters().isEmpty()) {
             open.add("The voters are unknown, so the audit cannot tell whether the quorum still has a leader.");
-        } else if (quorum.hasNoLeader()) {
-            open.add("The quorum was not running when you copied the files. The audit cannot tell what has happened since.");
-        }
-        if (!quorum.hasNoLeader() && !Histories.of(analysis).isAnySeenRunning()) {
-            open.add("The files do not show whether Kafka is still running. Copy them again with `kraft-audit collect`, which "
-                + "also checks for a running process.");
         }
         Nodes nodes = Nodes.of(analysis);
         List<Integer> stopped = nodes.shutDown().stream()

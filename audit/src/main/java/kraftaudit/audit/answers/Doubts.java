@@ -3,6 +3,7 @@ package kraftaudit.audit.answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
@@ -18,9 +19,11 @@ import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.node.NodeCopy;
+import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
 final class Doubts {
@@ -36,7 +39,11 @@ final class Doubts {
         List<Assessment> doubts = new ArrayList<>();
         Unread.sentence(findings).ifPresent(unread -> doubts.add(Assessment.of(Urgency.AT_RISK, Unread.RULE, unread)
             .as(Assessment.Role.CAUSE)));
-        last.change().filter(change -> change.status() == Status.UNPROVEN).ifPresent(change -> doubts.add(
+        Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
+        boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
+        Optional<Transition> open = last.change().filter(change -> change.status() == Status.UNPROVEN)
+            .filter(change -> change.changesMembers() || !sameNodes);
+        open.ifPresent(change -> doubts.add(
             Assessment.of(Urgency.UNCERTAIN, change, "The last voter change may not have been committed.")
                 .because(VoterChangeWords.written(change))
                 .at(change.appended().timestamp())));

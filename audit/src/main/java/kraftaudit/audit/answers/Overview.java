@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.English;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.CaptureHistory;
@@ -29,13 +30,23 @@ import kraftaudit.replay.state.Kind;
  * @param brief     the answers that a first screen needs, in short words
  * @param losses    what each incident with an unclean election cost
  * @param facts     what the cluster is at the end, for a screen without trouble
+ * @param nodeStates how each node is at the end
  */
+@SuppressWarnings("exports")
 public record Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine,
-    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts) {
+    List<Answer> brief, List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts,
+    List<NodeTable.NodeAtEnd> nodeStates) {
     public Overview {
+        nodeStates = List.copyOf(nodeStates);
         incidents = List.copyOf(incidents);
         brief = List.copyOf(brief);
         facts = List.copyOf(facts);
+    }
+
+    /** Without the states of the nodes. */
+    public Overview(Coverage coverage, String examined, List<Incident> incidents, Optional<String> routine, List<Answer> brief,
+                    List<NodeAnswer> nodes, NextStart start, Map<Incident, String> losses, List<Answer> facts) {
+        this(coverage, examined, incidents, routine, brief, nodes, start, losses, facts, List.of());
     }
 
     /** Without facts about the cluster. */
@@ -59,18 +70,18 @@ public record Overview(Coverage coverage, String examined, List<Incident> incide
             + String.join(", ", nodes);
         return new Overview(analysis.coverage(), period(analysis.coverage()).map(period -> period + ", ").orElse("") + copies,
             analysis.unplanned(), RoutineWords.line(analysis.incidents(), analysis.journal().changes(),
-                Nodes.of(analysis)::brief),
+                ids -> Names.nodes("broker", ids)),
             List.of(), ofNodes, NextStart.of(analysis),
             analysis.unplanned().stream().filter(incident -> !incident.unclean().isEmpty()).collect(
                 Collectors.toUnmodifiableMap(incident -> incident, incident -> LossWords.of(incident, analysis.replicas()))),
-            ClusterFacts.of(analysis));
+            ClusterFacts.of(analysis), new NodeTable(analysis).entries());
     }
 
     /** See {@link NextStart#under}. */
     Overview under(List<PlanStep> plan, Analysis analysis, List<Answer> rows) {
         NextStart planned = start.under(plan, analysis.cluster());
         return new Overview(coverage, examined, incidents, routine, rows, NodeAnswer.of(analysis, planned), planned, losses,
-            facts);
+            facts, nodeStates);
     }
 
     /** The times of the first and the last record. */

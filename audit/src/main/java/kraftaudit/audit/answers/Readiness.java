@@ -8,9 +8,9 @@ import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Registrations;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.quorum.ClusterIdNow;
-import kraftaudit.audit.quorum.ClusterIdWords;
-import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.quorum.rows.ClusterIdNow;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.start.UpgradeChecks;
 import kraftaudit.reader.event.VersionRange;
 import kraftaudit.replay.copy.LogState;
@@ -48,7 +48,7 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     }
 
     /** {@link ClusterIdNow} in words. */
-    static Readiness of(QuorumTable table) {
+    static Readiness of(CheckedLog table) {
         ClusterIdNow now = ClusterIdNow.of(table);
         Analysis analysis = table.cluster().analysis();
         String level = now.level().map(MetadataVersions::shown).orElse("not set");
@@ -84,11 +84,11 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     /** For the first screen: what blocks an upgrade is the same for nearly every cluster. */
     Answer brief(ClusterReport report) {
         return new NodeAnswer(CHECK, asCheck().answer(), switch (state) {
-            case NOT_NEEDED -> ClusterIdNow.of(QuorumTable.undated(report)).level()
+            case NOT_NEEDED -> ClusterIdNow.of(CheckedLog.undated(report)).level()
                 .map(level -> "metadata.version " + MetadataVersions.name(level) + " has no cluster id record, see KIP-1262")
                 .orElse("no metadata.version is set yet");
             case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
-            case BROKEN -> ClusterIdWords.reason(QuorumTable.undated(report)).orElse(reason);
+            case BROKEN -> ClusterIdWords.reason(CheckedLog.undated(report)).orElse(reason);
             case UNKNOWN -> reason;
         });
     }

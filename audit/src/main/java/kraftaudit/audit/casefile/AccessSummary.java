@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.access.Acl;

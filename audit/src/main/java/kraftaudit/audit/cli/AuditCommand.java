@@ -115,8 +115,9 @@ final class AuditCommand extends CaptureCommand {
     private PeriodOptions period = new PeriodOptions();
 
     @Option(names = "--fail-on", paramLabel = "SEVERITY", defaultValue = "irregular",
-        description = "exit 1 for findings of this severity and above: ${COMPLETION-CANDIDATES} (default irregular)")
-    private FailOn failOn = FailOn.IRREGULAR;
+        description = "exit 1 for findings of this severity and above, or for diagnoses of this urgency and above: "
+            + "${COMPLETION-CANDIDATES} (default irregular)")
+    private AuditThreshold failOn = AuditThreshold.IRREGULAR;
 
     @Override
     public List<String> columns() {
@@ -318,7 +319,7 @@ final class AuditCommand extends CaptureCommand {
             if (alone.nodes().isEmpty() || !spec().commandLine().getParseResult().hasMatchedOption("--fail-on")) {
                 return ExitCode.INPUT;
             }
-            return alone.worst().filter(failOn::failsOn).isPresent() ? ExitCode.FINDINGS : ExitCode.NOTHING;
+            return failOn.isReachedBy(alone.worst()) ? ExitCode.FINDINGS : ExitCode.NOTHING;
         }
         AuditReport report = Rules.check(capture);
         print(switch (format) {
@@ -341,13 +342,13 @@ final class AuditCommand extends CaptureCommand {
     }
 
     /** The most serious reason decides: a rule that failed itself, then a capture without a readable log, then findings. */
-    static int exitCode(AuditReport report, FailOn failOn) {
+    static int exitCode(AuditReport report, AuditThreshold failOn) {
         if (report.hasDefect()) {
             return ExitCode.FAULT;
         }
         if (lacksEveryLog(report.clusters().stream().map(ClusterReport::cluster).toList())) {
             return ExitCode.INPUT;
         }
-        return report.worst().filter(failOn::failsOn).isPresent() ? ExitCode.FINDINGS : ExitCode.NOTHING;
+        return failOn.isReachedBy(report) ? ExitCode.FINDINGS : ExitCode.NOTHING;
     }
 }

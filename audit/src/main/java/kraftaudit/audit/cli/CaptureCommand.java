@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Pipe;
 import kraftaudit.audit.changes.NothingFits;
@@ -137,9 +138,11 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
         for (CaptureHistory cluster : capture.clusters()) {
             sentences.addAll(MomentNotes.of(spec, cluster, mixins.stream().anyMatch(PeriodOptions.class::isInstance)));
         }
-        capture.clusters().stream().limit(1).flatMap(cluster -> cluster.options().stoppedNodes().stream())
+        capture.clusters().stream().limit(1).map(CaptureHistory::options)
+            .flatMap(options -> Stream.concat(options.stoppedNodes().stream(), options.runningNodes().stream()))
             .filter(id -> capture.analyses().stream().noneMatch(analysis -> analysis.replicas().states().exists(id)))
-            .forEach(id -> sentences.add("--stopped lists node " + id + ", but these files have no node with that id."));
+            .forEach(id -> sentences.add((capture.clusters().get(0).options().wasStopped(id) ? "--stopped" : "--running")
+                + " lists node " + id + ", but these files have no node with that id."));
         for (Object mixin : mixins) {
             if (mixin instanceof WantedOptions options && !output.quiet()) {
                 sentences.addAll(NothingFits.inCapture(capture, options.wanted()));

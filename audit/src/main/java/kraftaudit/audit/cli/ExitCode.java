@@ -20,6 +20,6 @@ public final class ExitCode {
 
     /** The exit code of {@code audit} without {@code --fail-on}. */
     public static int of(AuditReport report) {
-        return AuditCommand.exitCode(report, AuditCommand.FailOn.IRREGULAR);
+        return AuditCommand.exitCode(report, AuditThreshold.IRREGULAR);
     }
 }

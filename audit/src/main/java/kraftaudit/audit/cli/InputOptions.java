@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,12 @@ final class InputOptions {
             + "--stopped=1,3 says that only these were")
     private Optional<StoppedNodes> stopped = Optional.empty();
 
+    @Option(names = "--running", arity = "0..1", paramLabel = "IDS", fallbackValue = "true",
+        preprocessor = StoppedNodes.OnlyIds.class, converter = StoppedNodes.Converter.class,
+        description = "the cluster was running when it was copied, so unequal replicas are no sign of a crash; --running=2 says "
+            + "that this node's process was")
+    private Optional<StoppedNodes> running = Optional.empty();
+
     @Option(names = "--log-zone", paramLabel = "[ID=]ZONE", split = ",",
         description = "the time zone of text logs that do not show it, for all nodes or for one: Europe/Berlin, 2=+05:30")
     private List<String> logZones = List.of();
@@ -116,7 +123,12 @@ final class InputOptions {
             throw new WrongUsage("--profile: " + bad.getMessage());
         }
         StoppedNodes nodes = stopped.orElse(StoppedNodes.NONE);
-        return new Pipe.Settings(found, known, new ReplayOptions(nodes.all(), highWatermark, staticVoters, nodes.ids()),
+        StoppedNodes up = running.orElse(StoppedNodes.NONE);
+        if (nodes.all() && !up.equals(StoppedNodes.NONE) || !Collections.disjoint(nodes.ids(), up.ids())) {
+            throw new WrongUsage("--stopped and --running contradict each other");
+        }
+        return new Pipe.Settings(found, known,
+            new ReplayOptions(nodes.all(), highWatermark, staticVoters, nodes.ids(), up.all(), up.ids()),
             jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors()), logZones(), true);
     }
 

@@ -87,7 +87,7 @@ final class PartitionsCommand extends CaptureCommand {
         }
         List<ChosenPartitions> clusters = new ArrayList<>();
         Page page = new Page(output().style());
-        TriageText.write(page, answers, NextCommand.paths(input().paths(), readingOptions()), false);
+        TriageText.writeExplained(page, answers, NextCommand.paths(input().paths(), readingOptions()));
         for (CaptureHistory cluster : capture.clusters()) {
             ChosenPartitions chosen = ChosenPartitions.of(capture.analysis(cluster).orThrow(), wanted);
             if (format.format() == FormatOption.Format.TEXT && folder.isEmpty()) {

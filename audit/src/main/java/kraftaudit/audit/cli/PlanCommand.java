@@ -134,7 +134,7 @@ final class PlanCommand extends CaptureCommand {
     private String text(Answers answers) throws WrongUsage {
         Page page = new Page(output().style());
         String paths = NextCommand.paths(input().paths(), readingOptions());
-        TriageText.write(page, answers, paths, false);
+        TriageText.writeExplained(page, answers, paths);
         if (answers.triage().plan().isEmpty()) {
             page.blank().line(0, 2, "This covers only what was examined. To see what that was:");
             page.command(2, Action.PROGRAM + " audit " + paths);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
-/** The value of {@code --stopped}: all nodes, or some by id. */
+/** The value of {@code --stopped} or {@code --running}: all nodes, or some by id. */
 record StoppedNodes(boolean all, List<Integer> ids) {
     static final StoppedNodes NONE = new StoppedNodes(false, List.of());
     private static final Pattern IDS = Pattern.compile("[0-9]{1,9}(,[0-9]{1,9})*");

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
@@ -24,12 +25,14 @@ import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.NodeEnd;
 
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {
@@ -60,13 +63,17 @@ public final class Diagnoser {
         boolean emergency = groups.stream().anyMatch(group -> group.lead().urgency() == Urgency.ACT_NOW);
         clusters.forEach((id, cluster) -> plan(cluster, clusters.size() > 1, groups.stream()
             .filter(group -> group.cluster().map(ClusterReport::clusterId).orElse(first).equals(id))
-            .flatMap(group -> actions(group, emergency).map(action -> labelled(action, group, groups.get(0)))).toList()));
+            .flatMap(group -> Stream.concat(actions(group, emergency).map(action -> labelled(action, group, groups.get(0))),
+                mayLeaveTransactionOpen(group) ? Stream.of(Action.FIND_HANGING) : Stream.empty())).toList()));
         List<Diagnosis> diagnoses = groups.stream().map(group -> group.diagnosis(ids -> group.cluster()
             .map(cluster -> Nodes.of(cluster.analysis()).name(ids)).orElseGet(() -> Names.nodes("node", ids)))).toList();
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
+        Optional<Diagnosis> question = IntStream.range(0, groups.size())
+            .filter(i -> groups.get(i).lead().rootCause() == Assessment.Question.RUNNING_OR_CRASHED).mapToObj(diagnoses::get)
+            .findFirst().filter(any -> clusters.size() == 1);
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
-            List.copyOf(files), effects, newVoters);
+            List.copyOf(files), effects, newVoters, question);
     }
 
     /** While messages can still be saved, the follow-up of an incident waits for the next audit. */
@@ -75,13 +82,33 @@ public final class Diagnoser {
         boolean isOver = lead.urgency() == Urgency.OVER && group.incident().isPresent();
         boolean isOutage = lead.urgency() == Urgency.DOWN && lead.rootCause() instanceof Incident;
         boolean canWait = emergency && (isOver || isOutage);
-        return group.actions().stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP);
+        boolean isUnexplained = (isOver || lead.urgency().isPressing() && lead.rootCause() instanceof Incident)
+            && group.actions().isEmpty() && !group.blame().kind().isShown();
+        List<Action> actions = isUnexplained ? List.of(question(group)) : group.actions();
+        return actions.stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP);
+    }
+
+    /** Lost messages can include the marker that ends a transaction, or the coordinator's record of it. */
+    private static boolean mayLeaveTransactionOpen(Group group) {
+        Assessment lead = group.lead();
+        boolean electedUncleanly = lead.rootCause() instanceof Assessment.PartOf part && !part.incident().unclean().isEmpty();
+        boolean mayHaveLost = electedUncleanly || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty();
+        return mayHaveLost && group.cluster().flatMap(cluster -> cluster.analysis().end())
+            .flatMap(end -> end.topic("__transaction_state")).isPresent();
+    }
+
+    /** Trouble whose cause nobody knows can come back. */
+    private static Action question(Group group) {
+        List<Integer> nodes = group.blame().nodes();
+        String what = nodes.isEmpty() ? "what disturbed the quorum or the replication" : "why Kafka was away";
+        return Action.of(Action.Type.FOLLOW_UP, nodes, "Find out " + what + ". Read server.log and the system logs of that time, "
+            + "and ask whether any work was planned.");
     }
 
     /** A reader takes every step for the remedy of the headline, unless the step says otherwise. */
     private static Action labelled(Action action, Group group, Group headline) {
-        boolean isPrecaution = action.type() == Action.Type.FOLLOW_UP && !action.nodes().isEmpty() && !action.text().isEmpty()
-            && !group.lead().urgency().isPressing();
+        boolean isPrecaution = action.type() == Action.Type.FOLLOW_UP && !action.text().isEmpty()
+            && !group.lead().urgency().isPressing() && (!action.nodes().isEmpty() || group.incident().isPresent());
         return isPrecaution && group != headline ? action.separately() : action;
     }
 
@@ -92,7 +119,8 @@ public final class Diagnoser {
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
             several ? "Cluster " + name + ": " : "", steps.size() + 1, new StepWords.Commands(analysis.upgrade(),
-                Pods.of(analysis), Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList())));
+                Pods.of(analysis), Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList()),
+                ClusterEnd.of(analysis).in(NodeEnd.State.STARTING)));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         newVoters.put(cluster.clusterId(), plan.newVoters());

@@ -119,14 +119,15 @@ final class Group {
             .flatMap(one -> one.partitions().stream()).distinct().toList();
         List<String> evidence = Stream.concat(findings.stream().map(FindingWords::where),
             all.stream().flatMap(one -> one.evidence().stream())).filter(place -> !place.isEmpty()).distinct().toList();
-        Blame blame = blame(all);
+        Blame blame = blame();
         return new Diagnosis(lead.urgency(), clusterId(), lead.summary() + more(ranked, names), Reasons.of(ranked), lead.time(),
             all.stream().flatMap(one -> one.nodes().stream()).distinct().sorted().toList(), partitions, evidence, findings,
-            incident(), blame.kind().name(), blame.nodes());
+            incident(), blame.kind().name(), blame.nodes(), Reasons.inShort(ranked), Reasons.related(ranked));
     }
 
     /** What its rules name; else why its nodes are down at the end, or why they were away during its incident. */
-    private Blame blame(List<Assessment> all) {
+    Blame blame() {
+        List<Assessment> all = ranked().stream().map(Member::assessment).toList();
         // What is over does not explain what lasts.
         List<Blame> named = all.stream().filter(one -> one.urgency() != Urgency.OVER || all.get(0).urgency() == Urgency.OVER)
             .flatMap(one -> one.blame().stream()).toList();

@@ -120,7 +120,8 @@ final class Grouping {
         List<Action> actions = assessment.actions().stream()
             .filter(action -> planned.isEmpty() || !held && action.type().holdsBack()).toList();
         return new Assessment(assessment.urgency(), assessment.rootCause(), Role.CONSEQUENCE, assessment.summary(), List.of(),
-            assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame());
+            assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame(),
+            Optional.empty());
     }
 
     /** From {@link QuorumFaults}, or else from {@link RuleDefaults} and the rule's page. One diagnosis for each rule. */

@@ -35,7 +35,8 @@ public record Plan(List<Action> actions, List<PlanStep> steps) {
 
     static Plan of(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, String clusterId, String prefix, int firstNumber,
         StepWords.Commands commands) {
-        List<Action> actions = Repeats.folded(CheckedPlan.of(nodes, cluster, wanted));
+        List<Action> actions = Repeats.folded(StartsUnderWay.awaited(CheckedPlan.of(nodes, cluster, wanted),
+            commands.starting()));
         StepWords words = new StepWords(nodes, actions, firstNumber, commands);
         return new Plan(actions, IntStream.range(0, actions.size()).mapToObj(i -> words.step(i, clusterId, prefix)).toList());
     }

@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.analysis.Urgency;
 
 /** Chooses the sentences below a headline. Each trouble in a diagnosis gets a sentence before any gets its details. */
@@ -15,7 +17,29 @@ final class Reasons {
     /** How many sentences explain the headline, however many other troubles there are. */
     private static final int OF_LEAD = 2;
 
+    private static final int ON_FIRST_SCREEN = 3;
+
     private Reasons() {
+    }
+
+    /** The cause alone, from the first member that states one. */
+    static List<String> inShort(List<Group.Member> ranked) {
+        Assessment lead = ranked.get(0).assessment();
+        Stream<Assessment> others = lead.role() == Assessment.Role.CAUSE ? Stream.empty()
+            : ranked.stream().skip(1).map(Group.Member::assessment).filter(part -> part.role() != Assessment.Role.DETAIL);
+        return Stream.concat(Stream.of(lead), others).map(part -> part.gist().orElse(part.why())).filter(why -> !why.isEmpty())
+            .findFirst().map(why -> FirstSentences.of(ON_FIRST_SCREEN, why)).orElse(List.of());
+    }
+
+    /** A sentence for each further kind of trouble in the diagnosis. The headline names the other nodes with its own kind. */
+    static List<String> related(List<Group.Member> ranked) {
+        List<Group.Member> told = new ArrayList<>(List.of(ranked.get(0)));
+        for (Group.Member member : ranked) {
+            if (member.assessment().role() != Assessment.Role.DETAIL && told.stream().noneMatch(member::isLike)) {
+                told.add(member);
+            }
+        }
+        return told.stream().map(member -> member.assessment().summary()).distinct().skip(1).limit(MOST).toList();
     }
 
     /** @param ranked the first one gives the headline */

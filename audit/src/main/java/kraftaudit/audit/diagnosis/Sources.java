@@ -194,6 +194,11 @@ public final class Sources {
 
     /** The sentence for a capture without a diagnosis. It names only what was examined in every cluster. */
     public static String allClear(List<Examined> examined) {
+        return allClear(examined, "");
+    }
+
+    /** @param condition stands before the full stop */
+    public static String allClear(List<Examined> examined, String condition) {
         List<String> whole = new ArrayList<>();
         boolean partly = false;
         for (Source source : Source.values()) {
@@ -205,20 +210,35 @@ public final class Sources {
             }
         }
         return whole.isEmpty() ? "Nothing could be examined."
-            : "No problem found in " + (partly ? "the examined parts of the " : "the ") + English.and(whole) + ".";
+            : "No problem found in " + (partly ? "the examined parts of the " : "the ") + English.and(whole) + condition + ".";
     }
 
     /** Rows of a name and its words: what was examined, what was not, and the one thing to add. */
     public static List<List<String>> rows(List<Examined> examined) {
         Map<String, String> rows = new LinkedHashMap<>();
-        lines(examined).forEach(line -> rows.merge(line.get(0), line.get(1), (first, next) -> first + "; " + next));
+        lines(examined, false).forEach(line -> rows.merge(line.get(0), line.get(1), (first, next) -> first + "; " + next));
         return rows.entrySet().stream().map(row -> List.of(row.getKey(), row.getValue())).toList();
     }
 
-    /** The same with a row for each source. The sources that are missing altogether share one. */
-    public static List<List<String>> lines(List<Examined> examined) {
+    /** The brokers' copies of the metadata log are not needed, so it can be complete with fewer nodes than another source. */
+    private static String ofAll(List<Examined> whole) {
+        return English.count(whole.stream().flatMap(one -> one.nodes().stream()).distinct().count(), "node");
+    }
+
+    /**
+     * The same with a row for each source. The sources that are missing altogether share one.
+     *
+     * @param inShort whether those that are complete share one too
+     */
+    public static List<List<String>> lines(List<Examined> examined, boolean inShort) {
         List<List<String>> lines = new ArrayList<>();
-        examined.forEach(one -> add(lines, "Examined", one.examined()));
+        List<Examined> whole = examined.stream().filter(one -> one.extent() == Extent.COMPLETE).toList();
+        boolean joins = inShort && whole.size() > 1;
+        if (joins) {
+            add(lines, "Examined", English.and(whole.stream().map(one -> one.source().words()).toList()) + " of "
+                + ofAll(whole));
+        }
+        examined.stream().filter(one -> !joins || !whole.contains(one)).forEach(one -> add(lines, "Examined", one.examined()));
         if (lines.isEmpty() && !examined.isEmpty()) {
             add(lines, "Examined", "nothing");
         }

@@ -30,9 +30,10 @@ final class StepWords {
      *
      * @param upgrade the release that the audit asked about
      * @param folder  what they call the folder of the script
+     * @param starting the nodes that are starting already
      */
-    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder) {
-        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER);
+    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, List<Integer> starting) {
+        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of());
     }
 
     StepWords(Nodes nodes, List<Action> plan, int firstNumber, Commands commands) {

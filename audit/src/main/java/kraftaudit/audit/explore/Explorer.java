@@ -25,7 +25,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.LogRow;
 import kraftaudit.audit.partitions.PartitionsText;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.report.Page;

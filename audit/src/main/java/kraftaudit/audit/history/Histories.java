@@ -79,9 +79,10 @@ public final class Histories {
         return noticed.stream().anyMatch(absence -> !Collections.disjoint(absence.failedStarts(), starts));
     }
 
-    /** Whether {@code collect} saw the process of some node. Without that, all may have died when the metadata log ends. */
+    /** Whether {@code collect} or the user saw some node running. Without that, all may have died when the log ends. */
     public boolean isAnySeenRunning() {
-        return analysis.nodes().stream().flatMap(node -> analysis.replicas().states().signs(node.id()).stream())
+        return analysis.cluster().options().running() || analysis.nodes().stream()
+            .flatMap(node -> analysis.replicas().states().signs(node.id()).stream())
             .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
     }
 

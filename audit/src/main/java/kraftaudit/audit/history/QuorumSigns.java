@@ -2,10 +2,16 @@ package kraftaudit.audit.history;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
@@ -62,6 +68,36 @@ public final class QuorumSigns {
     private static boolean isGone(Analysis analysis, int voter) {
         return Histories.of(analysis).node(voter).failure().filter(absence -> !absence.isCausedByLeader())
             .filter(absence -> absence.cause() == CauseKind.KILLED || absence.cause() == CauseKind.FROZEN).isPresent();
+    }
+
+    /** The quorum-state of each node's newest copy. */
+    public static Map<Integer, QuorumState> states(Analysis analysis) {
+        Map<Integer, QuorumState> states = new TreeMap<>();
+        analysis.cluster().series().current()
+            .forEach(copy -> state(copy).ifPresent(state -> copy.id().nodeId().ifPresent(id -> states.put(id, state))));
+        return states;
+    }
+
+    /** The nodes whose quorum-state has a later epoch than their own metadata log. */
+    public static Set<Integer> beyondOwnLog(Analysis analysis) {
+        return analysis.cluster().series().current().stream()
+            .filter(copy -> state(copy).filter(state -> state.leaderEpoch() > copy.held().lastEpoch().orElse(0)).isPresent())
+            .flatMap(copy -> copy.id().nodeId().stream().boxed()).collect(Collectors.toSet());
+    }
+
+    /** The voters whose copies all have another directory id than the quorum knows. */
+    public static Set<Integer> withOtherDisk(Analysis analysis) {
+        Set<Integer> found = new TreeSet<>();
+        Optional<VoterSet> last = analysis.cluster().main().flatMap(Branch::lastVoters);
+        for (kraftaudit.reader.event.Voter voter : last.map(VoterSet::voters).orElse(List.of())) {
+            List<Optional<DirectoryId>> disks = analysis.cluster().series().current().stream().map(CopyHistory::id)
+                .filter(id -> id.nodeId().equals(OptionalInt.of(voter.id()))).map(id -> id.directoryId()).toList();
+            boolean mayBeSame = disks.contains(Optional.of(voter.directoryId())) || disks.contains(Optional.<DirectoryId>empty());
+            if (!voter.directoryId().isZero() && !disks.isEmpty() && !mayBeSame) {
+                found.add(voter.id());
+            }
+        }
+        return found;
     }
 
     private static Optional<QuorumState> state(CopyHistory copy) {

@@ -24,6 +24,7 @@ import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.CutStarts;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.WrongAddress;
 
@@ -128,6 +129,9 @@ public final class LogsText {
     private static String advice(Missing missing, String node) {
         if (missing instanceof Missing.Fenced fenced && fenced.complains()) {
             return "Check the network between " + node + " and the controllers.";
+        }
+        if (missing instanceof CutStarts) {
+            return Stories.GIVE_TIME;
         }
         if (missing instanceof WrongAddress) {
             return Stories.CORRECT_ADDRESS + " Then restart " + node + ".";

@@ -113,9 +113,11 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
 
     /** The same in a few words: of many nodes, only the number is given. */
     public String brief(List<Integer> ids) {
-        if (ids.size() <= MOST_IN_BRIEF) {
-            return name(ids);
-        }
+        return ids.size() <= MOST_IN_BRIEF ? name(ids) : counted(ids);
+    }
+
+    /** Such as {@code 29 brokers}. */
+    String counted(List<Integer> ids) {
         List<String> roles = ids.stream().map(this::role).distinct().toList();
         return English.count(ids.size(), roles.size() == 1 ? roles.get(0) : NODE);
     }
@@ -129,7 +131,11 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     }
 
     private static String name(String role, List<Integer> ids) {
-        return role + (ids.size() == 1 ? " " : "s ") + English.and(ids.size() <= MOST_LISTED ? ids : ranges(ids));
+        return role + (ids.size() == 1 ? " " : "s ") + listed(ids);
+    }
+
+    static String listed(List<Integer> ids) {
+        return English.and(ids.size() <= MOST_LISTED ? ids : ranges(ids));
     }
 
     /** Such as {@code 1}, {@code 2} and {@code 101 to 160}. */

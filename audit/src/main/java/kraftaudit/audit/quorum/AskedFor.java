@@ -2,6 +2,7 @@ package kraftaudit.audit.quorum;
 
 import java.util.List;
 import java.util.OptionalLong;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.replay.Branch;
 

@@ -2,6 +2,8 @@ package kraftaudit.audit.quorum;
 
 import java.util.Optional;
 import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.words.Names;
 
 /**
  * A line of the central table as people read it: a row, or a change of the voters that was lost. Words that do not apply
@@ -14,7 +16,7 @@ public record QuorumLine(long from, Optional<QuorumRow> row, Optional<Transition
     String proof, String level, String check) {
     public String highWatermarks() {
         return row.filter(inLog -> inLog.first().isPresent())
-            .map(inLog -> QuorumWords.range(inLog.first().orElseThrow(), inLog.last().orElseThrow())).orElse("");
+            .map(inLog -> Names.range(inLog.first().orElseThrow(), inLog.last().orElseThrow())).orElse("");
     }
 
     /** Whether a check fails in it, or it is a lost change. */

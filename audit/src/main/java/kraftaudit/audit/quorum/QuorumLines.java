@@ -10,7 +10,8 @@ import kraftaudit.audit.answers.Leader;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.answers.VoterDifference;
-import kraftaudit.audit.quorum.QuorumRow.Facts;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Voter;
@@ -86,7 +87,7 @@ public final class QuorumLines {
         return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
             facts.map(known -> QuorumWords.voters(known.voters().span())).orElse(""),
             facts.isEmpty() ? QuorumWords.missing(row.place()) : String.join("; ", news(row)),
-            QuorumWords.proof(row), facts.map(QuorumWords::level).orElse(""), facts.isEmpty() ? "" : QuorumWords.check(row));
+            QuorumWords.proof(row), facts.map(Facts::levelName).orElse(""), facts.isEmpty() ? "" : QuorumWords.check(row));
     }
 
     /** What changes at the first high watermark of a row. */
@@ -119,7 +120,7 @@ public final class QuorumLines {
                 .ifPresent(ids -> news.add("controller.quorum.voters changed from " + English.list(ids)));
         }
         if (now.level().isPresent() && before.filter(earlier -> !earlier.level().equals(now.level())).isPresent()) {
-            news.add("metadata.version " + QuorumWords.level(now));
+            news.add("metadata.version " + now.levelName());
         }
         if (now.clusterId().isPresent() && before.filter(earlier -> !earlier.clusterId().equals(now.clusterId())).isPresent()) {
             news.add("cluster id recorded");

@@ -19,7 +19,11 @@ import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.QuorumSpan;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
-import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.audit.quorum.rows.CheckedLog;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+import kraftaudit.audit.quorum.rows.QuorumRows;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -32,12 +36,13 @@ import kraftaudit.replay.Status;
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
  * @param lost   the changes of the voters that were written and never committed
  */
-public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost) {
+public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost)
+    implements CheckedLog {
     /** People give the ends of the log in whole seconds. */
     private static final long SECOND = 1000;
 
     public QuorumTable {
-        rows = rows.isEmpty() ? List.of(QuorumRow.outsideLog(Place.NO_LOG, -1, -1)) : List.copyOf(rows);
+        rows = CheckedLog.atLeastOne(rows);
         others = List.copyOf(others);
         lost = List.copyOf(lost);
     }
@@ -58,12 +63,6 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
             .filter(change -> change.status() == Status.LOST).toList();
         return new QuorumTable(cluster, rows, others, lost);
-    }
-
-    /** The main branch without times, for which no file has to be read. */
-    public static QuorumTable undated(ClusterReport cluster) {
-        List<QuorumRow> rows = cluster.cluster().main().map(main -> new QuorumRows(cluster, main).undated()).orElse(List.of());
-        return new QuorumTable(cluster, rows, List.of(), List.of());
     }
 
     /** The rows of all branches, the main branch first. */
@@ -172,20 +171,17 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             VoterAnswer voters = row.facts().orElseThrow().voters();
             return new QuorumSpan(BranchName.of(voters.branch()), row.first().orElseThrow(), row.last().orElseThrow(),
                 voters.ids(), voters.status(), voters.reached(), voters.disputed(), row.appended(), voters.actedOn(),
-                row.clusterIdResult(), QuorumWords.note(row));
+                released(row.clusterIdResult()), QuorumWords.note(row));
         }).toList();
     }
 
     /** The cluster id check at every high watermark of the rows. */
     public List<ClusterIdSpan> clusterIdCheck() {
-        List<ClusterIdSpan> spans = new ArrayList<>();
-        for (QuorumRow row : rows.stream().filter(inLog -> inLog.first().isPresent()).toList()) {
-            int end = spans.size() - 1;
-            boolean goesOn = end >= 0 && spans.get(end).result() == row.clusterIdResult();
-            spans.add(new ClusterIdSpan(goesOn ? spans.remove(end).first() : row.first().orElseThrow(), row.last().orElseThrow(),
-                row.clusterIdResult()));
-        }
-        return spans;
+        return stretches().stream().map(one -> new ClusterIdSpan(one.first(), one.last(), released(one.result()))).toList();
+    }
+
+    private static ClusterIdSpan.Result released(ClusterIdCheck.Result result) {
+        return ClusterIdSpan.Result.valueOf(result.name());
     }
 
     /** The findings about the voters and the cluster id; for one high watermark, only of the rules that are broken there. */

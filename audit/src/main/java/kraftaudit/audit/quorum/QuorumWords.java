@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
-import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.answers.Undecided;
-import kraftaudit.audit.quorum.QuorumRow.Facts;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -145,11 +146,6 @@ public final class QuorumWords {
                 + Names.number(asked - 1) + " " + whose(cluster, lost.branch()) + " was lost.").orElse("");
     }
 
-    /** Such as {@code 47 to 70}. */
-    public static String range(long first, long last) {
-        return Names.number(first) + (first == last ? "" : " to " + Names.number(last));
-    }
-
     /** Such as {@code controllers 1, 2 and 3}. */
     public static String controllers(List<Integer> ids) {
         return (ids.size() == 1 ? "controller " : "controllers ") + English.and(ids);
@@ -195,11 +191,6 @@ public final class QuorumWords {
             case NO_LOG -> "no copy holds a log";
             case GAP, IN_LOG -> "no copy holds these records";
         };
-    }
-
-    public static String level(Facts facts) {
-        return facts.level().map(level -> MetadataVersions.isKnown(level) ? MetadataVersions.name(level) : "level " + level)
-            .orElse(facts.required().isPresent() ? "not set" : "unknown");
     }
 
     /** The result of the cluster id check. */

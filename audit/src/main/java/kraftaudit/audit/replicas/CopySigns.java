@@ -61,7 +61,7 @@ final class CopySigns {
         List<Integer> voters = cluster.main().flatMap(Branch::lastVoters).map(set -> List.copyOf(set.ids())).orElse(List.of());
         List<NodeSigns> signs = nodes.stream()
             .map(node -> of(node, cluster, Optional.ofNullable(registrations.get(node.id())), logs, lostWrites)).toList();
-        return new NodeStates(signs, voters, phases, cluster.options().stoppedNodes(), allStopped);
+        return new NodeStates(signs, voters, phases, cluster.options().stoppedNodes(), allStopped, cluster.options().running());
     }
 
     static NodeSigns of(BrokerCopy copy, CaptureHistory cluster, Optional<Entity> registration, TextLogs logs,
@@ -73,7 +73,8 @@ final class CopySigns {
         Map<Sign, Boolean> signs = new EnumMap<>(Sign.class);
         signs.put(Sign.HAS_METADATA_LOG, copy.metadataEnd() > 0);
         signs.put(Sign.HAS_PARTITIONS, node.hasFolders());
-        signs.put(Sign.SEEN_RUNNING, seen.contains(CopyNotes.Kafka.RUNNING));
+        signs.put(Sign.SEEN_RUNNING, seen.contains(CopyNotes.Kafka.RUNNING)
+            || cluster.options().runningNodes().contains(copy.id()) && !seen.contains(CopyNotes.Kafka.STOPPED));
         signs.put(Sign.SAID_STOPPED, seen.contains(CopyNotes.Kafka.STOPPED) || cluster.options().wasStopped(copy.id()));
         signs.put(Sign.BLOCKED,
             history.filter(log -> BrokerCopy.isBlocked(log) || RepairBatch.isOvertaken(cluster, log)).isPresent());

@@ -8,6 +8,7 @@ import kraftaudit.audit.answers.ClusterAnswers;
 import kraftaudit.audit.answers.NodeAnswer;
 import kraftaudit.audit.answers.PartitionLeaders;
 import kraftaudit.audit.answers.Readiness;
+import kraftaudit.audit.nodes.NodeTable;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.cluster.Coverage;
@@ -15,10 +16,19 @@ import kraftaudit.replay.cluster.Coverage;
 /** The answers in JSON, short enough for people to read the output of {@code jq '.answers'}. */
 public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
     /** One cluster; every {@code reason} is the text beside the answer on the first screen. */
+    @SuppressWarnings("exports")
     public record ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
                                   LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided,
                                   CoverageAnswer coverage,
-        List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes) {
+        List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes, List<NodeTable.NodeAtEnd> nodeStates) {
+        /** Without the states of the nodes. */
+        public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
+            LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided, CoverageAnswer coverage,
+            List<String> incidents, Optional<String> routine, List<NodeAnswer> nodes) {
+            this(clusterId, committedVoters, lastChange, recoverFrom, partitionLeaders, kip1262, undecided, coverage, incidents,
+                routine, nodes, List.of());
+        }
+
         /** For a cluster whose history was not examined. */
         public ClusterAnswer(String clusterId, VotersAnswer committedVoters, ChangeAnswer lastChange, CopyAnswer recoverFrom,
             LeadersAnswer partitionLeaders, Kip1262Answer kip1262, UndecidedAnswer undecided) {
@@ -93,6 +103,6 @@ public record AnswersDocument(String headline, List<ClusterAnswer> clusters) {
             new UndecidedAnswer(cluster.undecided().things(), cluster.undecided().reason()),
             CoverageAnswer.of(cluster.overview().coverage()),
             cluster.overview().incidents().stream().map(cluster.overview()::headline).toList(), cluster.overview().routine(),
-            cluster.overview().nodes());
+            cluster.overview().nodes(), cluster.overview().nodeStates());
     }
 }

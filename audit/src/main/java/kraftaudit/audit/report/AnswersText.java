@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Examined;
 import kraftaudit.audit.Finding;
@@ -49,7 +50,7 @@ public final class AnswersText {
             answers.brief(cluster).forEach(answer -> rows.add(List.of(answer.question(),
                 answer.answer() + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")"))));
             cluster.overview().routine().ifPresent(routine -> rows.add(List.of("Routine events", routine)));
-            rows.addAll(Sources.lines(sources(answers, i)));
+            rows.addAll(Sources.lines(sources(answers, i), true));
             page.table(2, withoutRepeatedNames(rows));
         }
         List<Finding> notes = answers.triage().notes();
@@ -108,7 +109,8 @@ public final class AnswersText {
             page.heading(heading(answers, i));
             page.line(2, 4, "Examined " + cluster.overview().examined());
             page.table(2, rows(cluster.all()));
-            page.blank().table(2, examined(answers, i));
+            page.blank().table(2, Stream.concat(cluster.overview().facts().stream()
+                .map(fact -> List.of(fact.question(), fact.answer())), examined(answers, i).stream()).toList());
             incidents(page, cluster.overview());
             findings(page, "Findings", cluster.findings());
             voters(page, cluster);

@@ -16,7 +16,7 @@ import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
@@ -52,7 +52,7 @@ final class HistoryHtml {
         lines.stream().flatMap(line -> line.row().stream())
             .filter(row -> row.result() == QuorumRow.Result.UNDECIDED || row.result() == QuorumRow.Result.FAIL)
             .map(row -> (row.result() == QuorumRow.Result.FAIL ? "Fails" : "Undecided") + " at "
-                + QuorumWords.range(row.first().orElseThrow(), row.last().orElseThrow()) + ": " + QuorumWords.note(row) + ".")
+                + Names.range(row.first().orElseThrow(), row.last().orElseThrow()) + ": " + QuorumWords.note(row) + ".")
             .limit(NOTES).forEach(note -> page.open("p", "small").text(note).close("p"));
     }
 

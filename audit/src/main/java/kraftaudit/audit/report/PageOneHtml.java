@@ -13,10 +13,10 @@ import kraftaudit.audit.answers.FindingLine;
 import kraftaudit.audit.casefile.AccessSentences;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.casefile.QuorumSentences;
-import kraftaudit.audit.quorum.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.words.Names;
 

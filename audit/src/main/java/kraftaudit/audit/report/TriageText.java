@@ -34,23 +34,29 @@ public final class TriageText {
      * @param details whether to list every diagnosis, each with its cause
      */
     public static void write(Page page, Answers answers, String paths, boolean details) {
+        write(page, answers, paths, details, details);
+    }
+
+    /** The same with the whole explanation of the first diagnosis, for somebody who is about to follow the plan. */
+    public static void writeExplained(Page page, Answers answers, String paths) {
+        write(page, answers, paths, true, false);
+    }
+
+    private static void write(Page page, Answers answers, String paths, boolean wholeWhy, boolean details) {
         lead(page, answers);
-        List<Diagnosis> diagnoses = answers.triage().diagnoses();
-        if (!diagnoses.isEmpty() && !diagnoses.get(0).why().isEmpty()) {
-            page.blank();
-            why(page, diagnoses.get(0));
-        }
+        answers.triage().certain().stream().findFirst().ifPresent(first -> why(page, first, wholeWhy));
         plan(page, answers.triage(), paths);
         further(page, answers, details);
     }
 
     /** The summary of the first diagnosis behind its urgency, or that no problem was found. */
     static void lead(Page page, Answers answers) {
-        Optional<Diagnosis> first = answers.triage().diagnoses().stream().findFirst();
+        Optional<Diagnosis> first = answers.triage().certain().stream().findFirst();
         if (first.isEmpty()) {
             page.line(0, 2, answers.lead());
             return;
         }
+        answers.warning().ifPresent(warning -> page.line(0, 2, warning + " If it is running:").blank());
         String label = first.get().urgency().label();
         page.line(mark(first.get().urgency()), label, 0, label.length() + 2, "  " + summary(answers, first.get()));
     }
@@ -69,9 +75,19 @@ public final class TriageText {
         };
     }
 
-    private static void why(Page page, Diagnosis diagnosis) {
-        for (int i = 0; i < diagnosis.why().size(); i++) {
-            page.line(i == 0 ? 2 : WHY, WHY, (i == 0 ? "Why  " : "") + diagnosis.why().get(i));
+    private static void why(Page page, Diagnosis diagnosis, boolean details) {
+        List<String> why = details ? diagnosis.why() : diagnosis.shortWhy();
+        List<String> related = details ? List.of() : diagnosis.related();
+        if (!why.isEmpty() || !related.isEmpty()) {
+            page.blank();
+        }
+        labelled(page, "Why  ", why);
+        labelled(page, "And  ", related);
+    }
+
+    private static void labelled(Page page, String label, List<String> paragraphs) {
+        for (int i = 0; i < paragraphs.size(); i++) {
+            page.line(i == 0 ? 2 : WHY, WHY, (i == 0 ? label : "") + paragraphs.get(i));
         }
     }
 
@@ -103,7 +119,7 @@ public final class TriageText {
     }
 
     private static void further(Page page, Answers answers, boolean details) {
-        List<Diagnosis> others = answers.triage().diagnoses().stream().skip(1).toList();
+        List<Diagnosis> others = answers.triage().certain().stream().skip(1).toList();
         if (others.isEmpty()) {
             return;
         }

@@ -47,7 +47,8 @@ public final class VotersCsv {
         return cells.toString();
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, Function<Branch, OptionalLong> at, Predicate<VoterSpan> wanted) {
+    private static void rows(Cells cells, CaptureHistory cluster, Function<Branch, OptionalLong> at,
+        Predicate<VoterSpan> wanted) {
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
             watermarks.rows(at.apply(branch)).stream().filter(wanted)

@@ -24,6 +24,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.QuorumHealth;
+import kraftaudit.replay.state.Origin;
 
 /** E09 to E11: statistics of elections. */
 final class ElectionRules {
@@ -105,16 +106,23 @@ final class ElectionRules {
 
     // ---- E10 ----
 
+    private static Origin lastElection(ClusterInput input, Incident storm) {
+        return input.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class).map(Event.LeaderChange::at)
+            .filter(at -> at.offset() <= storm.until().offset()).reduce((earlier, later) -> later)
+            .map(at -> new Origin(at.offset(), at.epoch(), at.timestamp(), false)).orElseThrow();
+    }
+
     static void churn(ClusterInput input, Verdict verdict) {
         verdict.examined(input.cluster().main().orElseThrow().state().events().only(Event.LeaderChange.class).count());
         for (Incident storm : input.analysis().unplanned()) {
             if (storm.type() == Incident.Type.ELECTION_STORM) {
-                long without = (long) storm.until().epoch() - storm.from().epoch() + 1 - storm.episodes().get(0).amount();
-                verdict.broken(Severity.NOTE, HealthRules.where(input.cluster(), storm.until()),
-                    "epochs " + storm.from().epoch() + " to " + storm.until().epoch(),
+                Origin last = lastElection(input, storm);
+                long without = (long) last.epoch() - storm.from().epoch() + 1 - storm.episodes().get(0).amount();
+                verdict.broken(Severity.NOTE, HealthRules.where(input.cluster(), last),
+                    "epochs " + storm.from().epoch() + " to " + last.epoch(),
                     "fewer than " + CHURN + " leaders within an hour", storm.episodes().get(0).amount() + " leaders within "
-                        + storm.milliseconds() / 1000 + " s, from offset " + storm.from().offset() + " to "
-                        + storm.until().offset() + (without > 0 ? "; " + English.count(without, "epoch")
+                        + (last.timestamp() - storm.from().timestamp()) / 1000 + " s, from offset " + storm.from().offset()
+                        + " to " + last.offset() + (without > 0 ? "; " + English.count(without, "epoch")
                         + " between them left no record"
                         : ""), List.of(IncidentAssessments.of(input.analysis(), storm)));
             }

@@ -16,6 +16,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
@@ -31,6 +32,7 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.Unanswered;
@@ -92,7 +94,12 @@ final class EndRules {
     static void nodesAnswer(ClusterInput input, Verdict verdict) {
         Analysis analysis = input.analysis();
         verdict.otherwise("needs the text logs of several nodes");
-        for (int id : Nodes.of(analysis).all()) {
+        for (NodeEnd end : ClusterEnd.of(analysis).nodes()) {
+            int id = end.id();
+            if (UnfinishedNodes.checkStart(input, end, verdict)) {
+                verdict.examined();
+                continue;
+            }
             NodeHistory node = Histories.of(analysis).node(id);
             if (isLeftDown(analysis, node)) {
                 verdict.examined();

@@ -86,6 +86,9 @@ final class HealthRules {
             if (id.equals("H06")) {
                 EndRules.throttles(input, verdict);
             }
+            if (id.equals("H08")) {
+                UnfinishedNodes.checkVoters(input, verdict);
+            }
             cover(analysis, id.equals("H01"), verdict);
         });
     }

@@ -74,9 +74,9 @@ final class IncidentAssessments {
         List<String> story = story();
         List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
         Assessment whole = Assessment.of(urgency(), incident, story.get(0)).at(incident.began()).about(nodes)
-            .affecting(partitions).because(rest).because(why()).needs(actions()).needs(precautions());
+            .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(actions()).needs(precautions());
         List<Object> same = ofOwnBrokers();
-        if (incident.type() == Incident.Type.ELECTION_STORM && !incident.lasts()) {
+        if (incident.type() == Incident.Type.ELECTION_STORM) {
             return Histories.of(analysis).losesLeaderForKnownCause(incident) ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
         }
         if (!same.isEmpty()) {
@@ -153,7 +153,10 @@ final class IncidentAssessments {
             case UNCLEAN_ELECTION, LOG_DIRECTORY_FAILED, BROKER_FLAPPING, PARTITIONS_OFFLINE, BELOW_MIN_ISR,
                 BROKERS_DOWN -> isDown ? Urgency.DOWN : Urgency.AT_RISK;
             case NO_QUORUM_LEADER -> Urgency.DOWN;
-            case REPLICAS_OUT_OF_SYNC, STUCK_REASSIGNMENT, ELECTION_STORM, LOST_CHANGES -> Urgency.AT_RISK;
+            case REPLICAS_OUT_OF_SYNC, STUCK_REASSIGNMENT, LOST_CHANGES -> Urgency.AT_RISK;
+            // Faults that each cost an election say themselves whether they are over. A stopped quorum elects nobody.
+            case ELECTION_STORM -> Histories.of(analysis).losesLeaderForKnownCause(incident)
+                || Nodes.of(analysis).quorum().hasNoLeader() ? Urgency.UNCERTAIN : Urgency.AT_RISK;
             case VOTERS_BEHIND -> incident.of(Episode.Type.VOTER_DOWN).isEmpty() ? Urgency.UNCERTAIN : Urgency.AT_RISK;
             case UNEXPLAINED_RESTART -> isLeftDown() ? Urgency.AT_RISK : Urgency.UNCERTAIN;
             case ROLLING_RESTART, RESTART, FULL_SHUTDOWN, UPGRADE, REASSIGNMENT, BROKER_ADDED, BROKER_REMOVED, CATCH_UP ->
@@ -175,7 +178,22 @@ final class IncidentAssessments {
         return episodes.stream().map(Episode::node).filter(node -> node >= 0).distinct().sorted().toList();
     }
 
-    private List<String> why() {
+    private List<String> cause() {
+        List<String> evidence = evidence();
+        if (!evidence.isEmpty() || Histories.of(analysis).blame(incident).kind().isShown()) {
+            return evidence;
+        }
+        List<Integer> unread = incident.absences().stream().map(Absence::node).distinct().sorted()
+            .filter(node -> analysis.textLogs().ofNode(node).isEmpty()).toList();
+        boolean stalled = !incident.absences().isEmpty() && incident.absences().stream().allMatch(Absence::isStall);
+        String what = stalled ? "Kafka kept running, and the files do not show why its heartbeats stopped."
+            : "The files do not show the cause.";
+        return List.of(what + (unread.isEmpty() ? ""
+            : " The server.log of " + Nodes.of(analysis).brief(unread) + " may have it."));
+    }
+
+    /** How we know what struck its nodes. */
+    private List<String> evidence() {
         List<String> why = new ArrayList<>();
         Set<Origin> harmful = incident.episodes().stream().filter(Episode::isOutage).map(outage -> outage.trigger().at())
             .collect(Collectors.toSet());
@@ -184,6 +202,11 @@ final class IncidentAssessments {
             .flatMap(absence -> AbsenceWords.evidence(absence, this::name).stream()).findFirst().ifPresent(why::add);
         incident.absences().stream().filter(Absence::lasts).map(absence -> Histories.of(analysis).node(absence.node()))
             .flatMap(node -> AbsenceWords.disk(node, this::name).stream()).distinct().forEach(why::add);
+        return why;
+    }
+
+    private List<String> why() {
+        List<String> why = new ArrayList<>(evidence());
         why.addAll(partitionsByTopic());
         boolean dated = !incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
             || !incident.of(Episode.Type.VOTER_DOWN).isEmpty() || incident.began() < incident.from().timestamp();

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
@@ -57,12 +58,21 @@ final class LeaderAtEnd {
             case OPEN_ELECTION -> Optional.of(openElection(nodes));
             case NO_TROUBLE -> Optional.empty();
         };
-        Severity severity = end.isLeaderless() ? Severity.IRREGULAR : Severity.NOTE;
-        trouble.ifPresent(assessment -> report(verdict, severity, input, nodes, assessment));
+        boolean neverElected = end == QuorumEnd.OPEN_ELECTION && isNeverElected(quorum);
+        Severity severity = end.isLeaderless() || neverElected ? Severity.IRREGULAR : Severity.NOTE;
+        List<Action> third = quorum.voters().size() != 2 ? List.of() : List.of(Action.of(Action.Type.FOLLOW_UP,
+            "Add a third voter. A quorum of two needs both, so it survives no failure."));
+        trouble.ifPresent(assessment -> report(verdict, severity, input, nodes, assessment.needs(third)));
+    }
+
+    private static boolean isNeverElected(QuorumAtEnd quorum) {
+        return quorum.lastEpoch() == 0 && quorum.hasLongCampaign();
     }
 
     private static Assessment openElection(Nodes nodes) {
-        return Assessment.of(Urgency.AT_RISK, LeaderAtEnd.class, "The quorum may have no leader: " + campaign(nodes) + ".")
+        boolean never = isNeverElected(nodes.quorum());
+        return Assessment.of(never ? Urgency.DOWN : Urgency.AT_RISK, LeaderAtEnd.class,
+                (never ? "No leader was ever found: " : "The quorum may have no leader: ") + campaign(nodes) + ".")
             .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())))
             .because("The other voters may be down or unreachable, or their files were copied earlier.")
             .needs(Action.of(Action.Type.CHECK, "Check that a majority of the controllers are running and can reach each "
@@ -120,11 +130,13 @@ final class LeaderAtEnd {
             : nodes.name(quorum.silent()) + " fell silent";
         Assessment deserted = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The quorum has no leader: " + what + " at "
             + TimeWords.second(time) + ".").about(quorum.silent()).at(time).needs(next);
+        List<String> evidence = failures.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
+            .toList();
+        deserted = deserted.inShort(evidence.isEmpty() ? List.of("The files do not show the cause.") : evidence);
         if (quorum.hasLongCampaign()) {
             deserted = deserted.because("After that, " + campaign(nodes) + ". " + IncidentWords.sentence(epochs(quorum)));
         }
-        return deserted.because(failures.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
-            .toList());
+        return deserted.because(evidence);
     }
 
     private static List<Absence> failures(Analysis analysis, List<Integer> ids) {
@@ -153,6 +165,11 @@ final class LeaderAtEnd {
 
     private static Assessment failing(ClusterInput input, Nodes nodes) {
         QuorumAtEnd quorum = nodes.quorum();
+        List<Integer> newDisks = List.copyOf(QuorumSigns.withOtherDisk(input.analysis()));
+        List<Integer> absent = quorum.voters().stream().filter(id -> !quorum.campaigning().contains(id)).toList();
+        if (!quorum.worksWithout(Stream.concat(newDisks.stream(), absent.stream()).toList())) {
+            return withoutVotes(nodes, newDisks, absent);
+        }
         if (quorum.isTooSlow() && !hasFailingConnections(input)) {
             return tooSlow(input.analysis(), quorum);
         }
@@ -173,6 +190,20 @@ final class LeaderAtEnd {
             .needs(Action.of(Action.Type.CHECK, quorum.campaigning(), "Look in server.log for failed connections, "
                 + "authentication or TLS between the controllers, and for requests that time out. Kafka's tools "
                 + "cannot change anything without a leader. Do not format a controller."));
+    }
+
+    /** The voters that take part in the elections would be a majority, but some of them have new disks. */
+    private static Assessment withoutVotes(Nodes nodes, List<Integer> newDisks, List<Integer> absent) {
+        String others = absent.isEmpty() ? ""
+            : ", and nothing shows that " + nodes.name(absent) + Names.verb(absent.size(), "takes", "take") + " part";
+        return Assessment.of(Urgency.DOWN, LeaderAtEnd.class, "The quorum has no leader: " + nodes.name(newDisks)
+                + " cannot vote with a new disk" + others + ".").joining(List.of(NodeRules.class)).as(Assessment.Role.CAUSE)
+            .about(nodes.quorum().campaigning()).blaming(new Blame(CauseKind.DISK_REPLACED, newDisks))
+            .because("The quorum knows each voter by the directory id of its disk, and refuses a vote from any other.")
+            .because(IncidentWords.sentence(epochs(nodes.quorum())))
+            .needs(absent.isEmpty() ? List.of() : List.of(Action.of(Action.Type.CHECK, absent, "Find out why Kafka does not take "
+                + "part in the elections. If its disk is gone for good, use `kraft-audit recover`. Do not format a "
+                + "controller.")));
     }
 
     private static boolean hasFailingConnections(ClusterInput input) {

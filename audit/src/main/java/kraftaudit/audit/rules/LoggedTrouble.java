@@ -101,7 +101,7 @@ final class LoggedTrouble {
 
     private void reportTruncation(LoggedTruncations.Part part, LoggedTruncations truncations, Verdict verdict) {
         Assessment assessment = stated(part.trouble(), part.confirmed() ? Urgency.LOST : Urgency.UNCERTAIN, part.rootCause())
-            .as(Role.CAUSE).affecting(part.partitions()).because(part.offsets());
+            .as(Role.CAUSE).affecting(part.partitions()).noting(part.offsets());
         if (part.confirmed()) {
             broken(verdict, Severity.VIOLATION, part.trouble(), List.of(assessment.needs(truncations.actions(part))));
         } else {
@@ -233,13 +233,13 @@ final class LoggedTrouble {
         }
         if (outdated) {
             boolean known = nodes.all().containsAll(assessment.nodes());
-            assessment = assessment.because(known ? "This text log is old, and the node has run since. Add its newer logs."
-                : "This text log is older than the metadata log, and its node is no longer in the cluster.");
+            assessment = assessment.noting(List.of(known ? "This text log is old, and the node has run since. Add its newer logs."
+                : "This text log is older than the metadata log, and its node is no longer in the cluster."));
         } else if (trouble.kind() == Kind.DOWN && isRunning(trouble)) {
-            assessment = assessment.because("Other files show the node running, so it may have been started again.");
+            assessment = assessment.noting(List.of("Other files show the node running, so it may have been started again."));
         } else if (sameEvent.isNotInFiles(trouble)) {
-            assessment = assessment.because("The node's files no longer show this problem. If you have already fixed it, "
-                + "you only have to start the node.");
+            assessment = assessment.noting(List.of("The node's files no longer show this problem, so if you have fixed it, "
+                + "you only have to start the node."));
         }
         if (!urgency.isPressing()) {
             return assessment;
@@ -294,7 +294,9 @@ final class LoggedTrouble {
         why.add(detailsFirst ? 0 : why.size(), details + citation);
         long time = trouble.standstills().stream().mapToLong(Standstill::from).min().orElse(began(trouble).utc().orElse(-1));
         Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)
-            .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why);
+            .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why)
+            .inShort(List.of(cause.known().map(KnownMessage::means).filter(why::contains)
+                .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");
     }
@@ -304,7 +306,7 @@ final class LoggedTrouble {
             // Its headline claims no loss.
             return assessment;
         }
-        return assessment.saying(story(trouble).summary() + " The audit could not confirm this.").because(reason);
+        return assessment.saying(story(trouble).summary() + " The audit could not confirm this.").noting(List.of(reason));
     }
 
     private Tale story(LogTrouble trouble) {

@@ -11,6 +11,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.settings.ClusterSettings;
 import kraftaudit.audit.settings.NodeSettings;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.IncidentWords;
@@ -21,6 +22,7 @@ import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.access.Acl;
 import kraftaudit.replay.access.Authorizer;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
@@ -40,6 +42,8 @@ final class ConnectionChecks {
     private static final Set<Integer> CLUSTER_ACTION = Set.of(2, 9);
     /** The api key of UserScramCredentialRecord. */
     private static final int SCRAM_RECORD = 11;
+    /** The level of metadata.version 3.5-IV2. */
+    private static final int FIRST_WITH_SCRAM = 11;
 
     private final Analysis analysis;
     private final ClusterSettings settings;
@@ -224,6 +228,10 @@ final class ConnectionChecks {
         String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
             + "=[password=...]. For that, connect to a listener that needs no SCRAM login, or add such a listener temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
+        if (Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, FIRST_WITH_SCRAM) < FIRST_WITH_SCRAM) {
+            create = "Raise metadata.version to 3.5-IV2 or above with kafka-features.sh upgrade, because lower ones cannot store "
+                + "SCRAM credentials. " + create;
+        }
         List<String> later = removed.stream().map(IncidentWords::sentence)
             .map(sentence -> sentence + " Connections that were already open keep working until they are closed.").toList();
         return Problem.ofNodes(RULE, effect, List.of(node.id()), what + removed.map(clause -> "; " + clause).orElse(""),

@@ -15,6 +15,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
+import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
@@ -143,6 +144,10 @@ final class CrashChecks {
             + Names.count(partitions(losses).size(), "partition") + ".").as(Role.CAUSE).shownBy(places)
             .because("Kafka may elect a leader that is missing messages. The other replicas would then truncate their logs to "
                 + "match it. For example, " + example() + ".");
+        List<String> crash = FirstSentences.of(1, diagnosis.why().subList(0, diagnosis.why().size() - 1));
+        diagnosis = diagnosis.inShort(Stream.concat(crash.stream(), Stream.of("Kafka may elect a "
+            + "leader that lost its newest messages, and the other replicas would truncate their logs to match it.",
+            "For example, " + example() + ".")).toList());
         if (partitions(stakes.avoidable()).stream()
             .map(name -> model.outlooks().get(name).partition().orElseThrow().topic().name())
             .distinct().anyMatch(analysis.replicas()::isUncleanAssumed)) {
@@ -209,8 +214,8 @@ final class CrashChecks {
         } else if (committedBeyond(worst) == 0) {
             return elected + ", although " + nodes.name(List.of(worst.broker())) + " has more messages";
         }
-        return elected + ". Its replica ends at offset " + leader.get().log().end()
-            + ", but the high watermark had reached at least " + served(worst, worst.broker()).orElseThrow().committedEnd();
+        return elected + ", although its replica ends at offset " + leader.get().log().end()
+            + " and the high watermark had reached at least " + served(worst, worst.broker()).orElseThrow().committedEnd();
     }
 
     /** Where a broker that may have lost messages can lead, a log that was not examined gives no all-clear. */
@@ -248,12 +253,13 @@ final class CrashChecks {
         }
         String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, starting Kafka can "
             + "destroy acknowledged messages in " + Names.count(partitions.size(), "partition");
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Stakes.class,
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Assessment.Question.RUNNING_OR_CRASHED,
             "The files do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
+            .affecting(partitions)
             .because("The replicas of a partition end at different offsets. That is normal for files that were copied from "
                 + "running nodes, and nothing in these files shows a crash.")
-            .needs(Action.of(Type.CHECK, "As a precaution, check that the cluster is still running. If it has crashed, run this "
-                + "command before you start any node.").tool("plan", "--stopped"));
+            .needs(Action.of(Type.CHECK, "If the cluster has crashed, run this command before you start any node. If it is "
+                + "running, add --running to the audit.").tool("plan", "--stopped"));
         return Optional.of(new Problem(RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
 }

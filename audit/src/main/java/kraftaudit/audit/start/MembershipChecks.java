@@ -123,12 +123,19 @@ final class MembershipChecks {
         long replicas = !registered ? 0 : analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
             .filter(partition -> partition.partitionState().replicas().has(node.id())).count();
         Optional<BrokerCopy> copy = analysis.replicas().node(node.id());
-        if (replicas > 0 && copy.isPresent()) {
-            found.add(Problem.of("N15", atNextStart(List.of(node.id())), copy.get(), Clause.it("has "
-                + Names.count(replicas, "replica") + ", but process.roles lacks broker, so nothing serves them"),
-                Action.of(Type.CHANGE_SETTING,
-                    "Put broker back into process.roles. To retire the broker, first move its replicas with "
-                        + "kafka-reassign-partitions.sh.")));
+        if (!registered || copy.isEmpty()) {
+            return;
         }
+        String unregister = "unregister it with kafka-cluster.sh unregister --id " + node.id() + ".";
+        Problem problem = Problem.of("N15", Effect.AT_RISK, copy.get(), Clause.it("is still registered as a broker, but "
+            + "process.roles lacks broker"), Action.of(Type.ADMINISTER, "If it is to remain a mere controller, " + unregister));
+        if (replicas > 0) {
+            problem = Problem.of("N15", atNextStart(List.of(node.id())), copy.get(), Clause.it("has "
+                + Names.count(replicas, "replica") + ", but process.roles lacks broker, so nothing serves them"),
+                Action.of(Type.CHANGE_SETTING, "Put broker back into process.roles. To retire the broker instead, move its "
+                    + "replicas with kafka-reassign-partitions.sh, and then " + unregister));
+        }
+        found.add(problem.assessed(assessment -> assessment.because("A broker stays registered until somebody unregisters it, "
+            + "and Kafka also places new replicas on fenced brokers.")));
     }
 }

@@ -239,9 +239,7 @@ final class MissingMessages {
             .affecting(names)
             .because("If the coordinator has lost the commit too, Kafka aborts the transaction, and consumers with "
                 + "read_committed skip its messages. Otherwise it hangs, and they get nothing more from the partition.")
-            .needs(Action.of(Action.Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each broker. The "
-                + "tool only lists those that are older than 15 minutes. End each with `kafka-transactions.sh abort`.")
-                .run("kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID"));
+            .needs(Action.FIND_HANGING);
         return Optional.of(new Problem(LostMessages.RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what + ": " + offsets,
             List.of(), Optional.of(assessment)));
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.MetadataVersions;
-import kraftaudit.audit.quorum.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;

@@ -85,4 +85,9 @@ public final class Names {
         List<String> all = names.distinct().toList();
         return all.size() <= 3 ? English.and(all) : English.list(all.subList(0, 2)) + " and " + number(all.size() - 2) + " more";
     }
+
+    /** Such as {@code 47 to 70}. */
+    public static String range(long first, long last) {
+        return number(first) + (first == last ? "" : " to " + number(last));
+    }
 }

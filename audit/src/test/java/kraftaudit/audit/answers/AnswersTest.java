@@ -95,10 +95,8 @@ class AnswersTest {
     @Test
     void whatIsUnprovenIsNotCalledCommitted() throws Exception {
         Answers answers = answers("dynamic-4.1");
-        assertTrue(answers.headline().contains("The last voter change may not have been committed"), answers.headline());
-        String why = answers.triage().diagnoses().get(0).why().get(0);
-        assertTrue(why.matches("The change updates .* of controller 1\\. Controller 2 wrote it at .* \\(metadata offset "
-            + "38\\)\\."), why);
+        // The change only updates an address, so the voters are the same either way.
+        assertEquals(List.of(), answers.triage().diagnoses());
         assertEquals(Optional.of(Status.UNPROVEN), answers.clusters().get(0).lastChange().change().map(Transition::status));
         assertEquals(List.of("records 28 to 54"), answers.clusters().get(0).undecided().things());
     }

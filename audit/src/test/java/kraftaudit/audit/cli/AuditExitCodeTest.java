@@ -49,8 +49,8 @@ class AuditExitCodeTest {
         AuditReport report = with(new Outcome.Undecided("rule V04 itself failed: java.lang.IllegalStateException: of all things",
             true),
             broken(Severity.VIOLATION));
-        assertEquals(70, AuditCommand.exitCode(report, AuditCommand.FailOn.IRREGULAR));
-        assertEquals(70, AuditCommand.exitCode(report, AuditCommand.FailOn.NEVER));
+        assertEquals(70, AuditCommand.exitCode(report, AuditThreshold.IRREGULAR));
+        assertEquals(70, AuditCommand.exitCode(report, AuditThreshold.NEVER));
         String text = AuditText.render(report, "COPIES", Style.PLAIN);
         assertTrue(text.contains("V04  undecided"), text);
         assertTrue(text.contains("rule V04 itself failed"), text);
@@ -60,16 +60,16 @@ class AuditExitCodeTest {
 
     @Test
     void undecidedIsNotAFinding() throws Exception {
-        assertEquals(0, AuditCommand.exitCode(with(new Outcome.Undecided("damage", false)), AuditCommand.FailOn.NOTE));
+        assertEquals(0, AuditCommand.exitCode(with(new Outcome.Undecided("damage", false)), AuditThreshold.NOTE));
     }
 
     @Test
     void severitiesAgainstTheThreshold() throws Exception {
-        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.NOTE)), AuditCommand.FailOn.IRREGULAR));
-        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.NOTE)), AuditCommand.FailOn.NOTE));
-        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.IRREGULAR)), AuditCommand.FailOn.IRREGULAR));
-        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.IRREGULAR)), AuditCommand.FailOn.VIOLATION));
-        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.VIOLATION)), AuditCommand.FailOn.VIOLATION));
-        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.VIOLATION)), AuditCommand.FailOn.NEVER));
+        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.NOTE)), AuditThreshold.IRREGULAR));
+        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.NOTE)), AuditThreshold.NOTE));
+        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.IRREGULAR)), AuditThreshold.IRREGULAR));
+        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.IRREGULAR)), AuditThreshold.VIOLATION));
+        assertEquals(1, AuditCommand.exitCode(with(broken(Severity.VIOLATION)), AuditThreshold.VIOLATION));
+        assertEquals(0, AuditCommand.exitCode(with(broken(Severity.VIOLATION)), AuditThreshold.NEVER));
     }
 }

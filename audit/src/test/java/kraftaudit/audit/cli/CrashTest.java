@@ -35,10 +35,10 @@ class CrashTest {
     /** Real Kafka elected broker 11 here, which has 20 of the 30 committed messages. Broker 13 was not copied. */
     @Test
     void theLastEligibleReplicaDoesNotReturnWhileTheLastKnownLeaderIsShort() {
-        String said = Ran.run("audit", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
+        String said = Ran.run("plan", Captures.folder("elr-after-crash").resolve("2b-with-folders").toString()).flat();
         assertTrue(said.contains("Kafka may elect a leader that is missing")
             && said.contains("broker 11 could become the leader")
-            && said.contains("Its replica ends at offset 20, but the high watermark had reached at least 30"), said);
+            && said.contains("its replica ends at offset 20 and the high watermark had reached at least 30"), said);
         assertInOrder(said, "On brokers 12 and 13: Leave Kafka stopped", "On broker 13: Copy the whole log directories, by hand "
             + "or with this command, and add them to a new audit");
         assertFalse(said.contains("Start broker"), said);
@@ -63,7 +63,7 @@ class CrashTest {
     @Test
     void aRestoredDiskDoesNotHideACrashThatLeftNoSign() {
         String capture = "src/test/crashes/restored-without-a-sign.tar.xz";
-        assertTrue(Ran.run("audit", capture).flat().contains("have crashed, starting Kafka can destroy acknowledged messages"));
+        assertTrue(Ran.run("audit", capture).flat().contains("has crashed, do not start it yet"));
         assertInOrder(Ran.run("plan", "--stopped", capture).flat(), "Make Kafka elect the most complete replica",
             "Start controller 1 and brokers 11, 12 and 13");
     }
@@ -79,7 +79,7 @@ class CrashTest {
     /** In the crash drill, this folder had the only four messages of clicks-2 that were left. */
     @Test
     void aFolderThatWaitsForDeletionIsSavedIfItIsLongerThanEveryReplica() {
-        String said = Ran.run("audit", Captures.folder("crash-after-reassignment").toString()).flat();
+        String said = Ran.run("plan", Captures.folder("crash-after-reassignment").toString()).flat();
         assertTrue(said.contains("clicks-2 offsets 0 to 3"), said);
         assertInOrder(said, "13, in any order:", "also saves the messages", "Start controller 1 and brokers 11, 12 and 13");
     }
@@ -113,7 +113,7 @@ class CrashTest {
     @Test
     void afterAnOrderlyShutdownTheNodesJustStart() {
         String said = Ran.run("audit", Captures.folder("orderly-end").toString()).flat();
-        assertTrue(said.contains("What to do 1. Start nodes 1, 2 and 3, in any order. Also"), said);
+        assertTrue(said.contains("What to do 1. Start nodes 1, 2 and 3, in any order. 2. Separately, find out"), said);
     }
 
     private static void assertInOrder(String text, String... parts) {

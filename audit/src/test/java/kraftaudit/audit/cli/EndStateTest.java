@@ -56,7 +56,7 @@ class EndStateTest {
         JsonNode audit = audit(input(name));
         assertEquals(List.of("DOWN SLOW_NETWORK [1,2,3]"), typedDiagnoses(audit));
         assertHas(audit.get("plan").toString(), "controller.quorum.fetch.timeout.ms");
-        assertEquals(1, audit.get("plan").size());
+        assertEquals(List.of("CHECK", "CHANGE_SETTING", "RESTART"), audit.get("plan").findValuesAsText("action"));
     }
 
     @Test
@@ -169,8 +169,9 @@ class EndStateTest {
 
     @Test
     void aCleanScreenSaysWhatTheClusterIs() throws Exception {
-        assertHas(Ran.run("audit", input("controller-seems-to-change")).flat(), "No problem found",
-            "node 3 (the only leader so far", "3 brokers, 2 topics", "kraft-audit changes");
+        assertHas(Ran.run("audit", input("controller-seems-to-change")).flat(), "No problem found", "Node 3 leading since");
+        assertHas(Ran.run("audit", input("controller-seems-to-change"), "--details").flat(), "3 brokers, 2 topics");
+        assertTrue(Ran.run("audit", input("controller-seems-to-change")).lines().size() <= 16);
     }
 
     @Test

@@ -26,14 +26,14 @@ class FirstScreenTest {
     @CsvSource(delimiter = '|', textBlock = """
         unclean-2-elected | audit | Do not start broker 13 > Save the messages > Start broker 13 | start it.
         controllers-lost | audit | The audit has no controller's files > kraft-audit recover > Also | No problem
-        scram-on-controllers | audit | DOWN > The quorum has no leader > epoch 10 | remove-controller
+        scram-on-controllers | audit | DOWN > The quorum has no leader | remove-controller
         reformatted-3-all-stray | audit | was formatted again > brokers 11 and 12 > If you find no old log | no obstacle
         lost-voter-change | audit | LOST > voter | NOTES ONLY
         brokers-removed | audit | 3 partitions are offline > Start broker 2 | unregister
         disk-replaced | audit | Node 2 has a new disk > add-controller | no vote in that set
-        stalled-vm | audit | lasted at least > the process kept running > heartbeats only after a timeout | went down
-        pauses | audit | for at least > the processes kept running | went down
-        power-loss-after | audit | 19 partitions were offline for up to 53 s | for up to 4 s
+        stalled-vm | audit | lasted at least > Kafka kept running | went down
+        pauses | audit | for at least > Kafka kept running | went down
+        power-loss-after | plan | 19 partitions were offline for up to 53 s | for up to 4 s
         power-loss-after | incidents | 19 partitions | truncates its log
         short-tail-after | incidents | broker 3 stopped sending heartbeats | rolling restart
         short-tail-before | audit | ACT NOW > The quorum may have no leader > Also | It is over

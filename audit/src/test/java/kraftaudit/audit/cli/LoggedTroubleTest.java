@@ -49,7 +49,7 @@ class LoggedTroubleTest {
 
     @Test
     void textLogsAreExaminedOnlyIfTheyAreThere() {
-        assertTrue(Ran.run("audit", FULL_DISK.toString()).flat().contains("text logs of 1 node"));
+        assertTrue(Ran.run("audit", "--details", FULL_DISK.toString()).flat().contains("text logs of 1 node"));
         Ran without = Ran.run("audit", FULL_DISK.resolve("data").toString());
         assertTrue(without.flat().contains("Not examined text logs") && !without.out().contains("H10"), without.out());
         assertEquals(0, without.code());
@@ -108,9 +108,9 @@ class LoggedTroubleTest {
 
     @Test
     void howOftenAnErrorWasLoggedStandsBelowTheHeadline() {
-        String text = Ran.run("audit", reproduced("wrong-password")).flat();
+        String text = Ran.run("audit", "--details", reproduced("wrong-password")).flat();
         assertTrue(text.contains("[H10] Why Node 1 logged this 5 times"), text);
-        text = Ran.run("audit", reproduced("unreadable-snapshot")).flat();
+        text = Ran.run("audit", "--details", reproduced("unreadable-snapshot")).flat();
         assertTrue(text.contains("each time with the same error"), text);
     }
 
@@ -159,7 +159,7 @@ class LoggedTroubleTest {
 
     @Test
     void theLogSuppliesTheReleaseAndTheMinIsr() {
-        String text = Ran.run("audit", reproduced("directory-gone")).flat();
+        String text = Ran.run("audit", "--details", reproduced("directory-gone")).flat();
         assertTrue(text.contains("2 partitions are below min ISR") && text.contains("(Kafka 3.9.1)"), text);
     }
 

@@ -46,7 +46,8 @@ class OverlappingFaultsTest {
     void aKillHasOneTimeInAllDiagnoses() {
         String capture = input("killed-and-full-disk");
 
-        assertHas(Ran.run("audit", capture).flat(), "Node 2 was killed at 2026-12-28 20:25:33Z", "20:25:33Z, node 2 was killed");
+        assertHas(Ran.run("audit", capture, "--details").flat(), "Node 2 was killed at 2026-12-28 20:25:33Z",
+            "20:25:33Z, node 2 was killed");
         assertHas(Ran.run("incidents", capture).flat(), "Began 2026-12-28 20:25:33Z");
     }
 

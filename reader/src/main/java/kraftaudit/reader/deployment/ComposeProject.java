@@ -30,6 +30,8 @@ final class ComposeProject {
     private static final List<String> OVERRIDES = List.of("compose.override.yml", "compose.override.yaml",
         "docker-compose.override.yml", "docker-compose.override.yaml");
     private static final Pattern UNDERSTOOD = Pattern.compile("x-.*|!.*|version|name|services|networks|volumes|configs|secrets");
+    /** Of a volume or a config, unlike a path. */
+    private static final Pattern NAME = Pattern.compile("[\\w.-]+");
     private static final Pattern LIKE_NODE = Pattern.compile("(?i).*(kafka|broker|controller|kraft)[-_]?[0-9]*");
 
     final Interpolation interpolation = new Interpolation();
@@ -73,7 +75,7 @@ final class ComposeProject {
 
     private Stream<String> undefined(ComposeService service) {
         Stream<String> mounted = service.mounts.values().stream()
-            .filter(mount -> mount.type().matches("volume|configs") && mount.source().matches("[\\w.-]+"))
+            .filter(mount -> mount.type().matches("volume|configs") && NAME.matcher(mount.source()).matches())
             .filter(mount -> !shared.path(mount.key()).has(mount.source())).map(ComposeService.Mount::source);
         Stream<String> networks = service.spec.path("networks").propertyStream().map(Map.Entry::getKey)
             .filter(name -> !name.equals("default") && !shared.path("networks").has(name));

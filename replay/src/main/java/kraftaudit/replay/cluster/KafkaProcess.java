@@ -15,10 +15,18 @@ import kraftaudit.reader.identity.ServerSettings;
  * @param incarnations the ids under which it registers as a broker and as a controller
  * @param settings     the harmless keys of its last dump of settings, which includes defaults and dynamic changes
  * @param ending       empty if the logs end without showing one, so that it may still be running
+ * @param startup      how far it got, if the logs show its start but not that it finished
  */
 public record KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
-    Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending) {
+    Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending,
+    Optional<Startup> startup) {
     public KafkaProcess {
         incarnations = List.copyOf(incarnations);
+    }
+
+    /** A process that does not say how far its start got. */
+    public KafkaProcess(boolean startSeen, LogTime first, LogLine line, LogTime last, Optional<LogTime> ready,
+        Optional<String> release, List<String> incarnations, Optional<ServerSettings> settings, Optional<Ending> ending) {
+        this(startSeen, first, line, last, ready, release, incarnations, settings, ending, Optional.empty());
     }
 }

@@ -36,6 +36,8 @@ public final class QuorumHealth {
     /** This many leaders within {@link #STORM_MS} are a storm. A rolling restart of five controllers causes at most five. */
     public static final int STORM = 6;
     public static final long STORM_MS = 60 * Thresholds.MINUTE;
+    /** A storm is over once it has paused for this many of its own intervals. */
+    private static final int QUIET_INTERVALS = 3;
     private static final int NO_OP = 20;
 
     private final CaptureHistory history;
@@ -157,8 +159,11 @@ public final class QuorumHealth {
     private void storm(List<Event.LeaderChange> elected, int first, int last) {
         if (first >= 0) {
             int count = leaders.indexOf(elected.get(last)) - leaders.indexOf(elected.get(first)) + 1;
+            RecordAt latest = elected.get(last).at();
+            long interval = (latest.timestamp() - elected.get(last - STORM + 1).at().timestamp()) / (STORM - 1);
+            long quiet = log.get(log.size() - 1).run().lastTimestamp() - latest.timestamp();
             add(Episode.Type.ELECTION_STORM, count, cause(Cause.Type.QUORUM_LEADER, elected.get(first).at()),
-                cause(Cause.Type.QUORUM_LEADER, elected.get(last).at()));
+                quiet < QUIET_INTERVALS * interval ? null : cause(Cause.Type.QUORUM_LEADER, latest));
         }
     }
 

@@ -140,6 +140,7 @@ public final class LogScanner {
         Run run = runOf(Context.node(text, contextEnd), message);
         run.spells.accept(text, from, stamp, entry.line(), message);
         run.ends.accept(text, from, stamp, entry.line(), message);
+        run.loading.accept(text, from, stamp);
         message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);

@@ -14,6 +14,7 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.cluster.Startup;
 
 /** Collects the lines of one process, and decides how it ended. */
 final class OpenProcess {
@@ -27,6 +28,7 @@ final class OpenProcess {
     private final List<LogEvent> events = new ArrayList<>();
     private final Set<String> seen = new LinkedHashSet<>();
     private final Set<String> incarnations = new LinkedHashSet<>();
+    private final LogLoading loading = new LogLoading();
     private LogTime last;
     private LogLine lastLine;
     private Optional<ServerSettings> settings = Optional.empty();
@@ -44,6 +46,7 @@ final class OpenProcess {
             Run run = facts.run();
             settings = run.settings == null ? settings : Optional.of(run.settings);
             jarRelease = run.jarRelease.isEmpty() ? jarRelease : Optional.of(run.jarRelease);
+            loading.add(run.loading);
             Optional.ofNullable(run.controllerIncarnation).ifPresent(incarnations::add);
             return;
         }
@@ -79,8 +82,10 @@ final class OpenProcess {
         if (ending.isEmpty() && succeeded) {
             ending = Optional.of(new Ending(Ending.Kind.VANISHED, last, lastLine, Optional.empty(), Optional.empty()));
         }
+        Optional<Startup> startup = startSeen() && !has(Life.READY) ? Optional.of(loading.startup(has(Life.REGISTERED)))
+            : Optional.empty();
         return new KafkaProcess(startSeen(), first, line, last, firstOf(Life.READY).map(LogEvent::first), release,
-            List.copyOf(incarnations), settings, ending);
+            List.copyOf(incarnations), settings, ending, startup);
     }
 
     Optional<Ending> statedEnding() {

@@ -24,6 +24,7 @@ final class Run {
     final List<Burst> bursts = new ArrayList<>();
     final CallSpells spells = new CallSpells();
     final LogEnds ends = new LogEnds();
+    final LogLoading loading = new LogLoading();
     /** The latest burst of each key. */
     Map<Burst.Key, Burst> open = new HashMap<>();
     /** Times whose offset from UTC the lines themselves show: the first, and those on both sides of a change. */

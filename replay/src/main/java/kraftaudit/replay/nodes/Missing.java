@@ -15,7 +15,7 @@ import kraftaudit.replay.cluster.TextLogs;
 
 /** A node that is down or out of reach at the end, although no line of its own text log reports an error. */
 public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, Missing.Fenced, Missing.Explained, Unanswered,
-    WrongAddress {
+    WrongAddress, CutStarts {
     LogTime since();
 
     /** The text logs alone seldom show why a node stays away. */
@@ -61,6 +61,10 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
             // A caller that has never finished starting may have a wrong address.
             return Unanswered.of(node, cluster).filter(silence -> isAnyServing(silence.callers(), cluster))
                 .map(Missing.class::cast).or(() -> fenced(log, cluster)).or(() -> formerLeader(log, cluster));
+        }
+        Optional<CutStarts> cut = CutStarts.of(log);
+        if (cut.isPresent()) {
+            return Optional.of(cut.get());
         }
         Optional<KafkaProcess> starting = log.current().filter(process -> process.ending().isEmpty());
         return log.processes().stream().filter(Missing::hasServed).reduce((earlier, later) -> later).flatMap(KafkaProcess::ending)

@@ -28,6 +28,7 @@ public final class NodeStates {
     private final List<Integer> voters;
     private final Map<Integer, Broker.Phase> brokers;
     private final Set<Integer> named;
+    private final boolean saidRunning;
     private final long endTime;
     private final Map<Integer, Boolean> lostWrites = new HashMap<>();
     private final Map<Integer, Liveness> all = new TreeMap<>();
@@ -37,9 +38,11 @@ public final class NodeStates {
      * @param brokers    the phases of all registered brokers
      * @param named      the nodes that the user named as stopped
      * @param allStopped whether even the brokers that were not copied count as stopped
+     * @param saidRunning whether the user says that the cluster was running
      */
     public NodeStates(List<NodeSigns> nodes, List<Integer> voters, Map<Integer, Broker.Phase> brokers, Collection<Integer> named,
-                      boolean allStopped) {
+                      boolean allStopped, boolean saidRunning) {
+        this.saidRunning = saidRunning;
         this.nodes = List.copyOf(nodes);
         this.voters = List.copyOf(voters);
         this.brokers = Map.copyOf(brokers);
@@ -134,7 +137,7 @@ public final class NodeStates {
 
     /** Somebody who names the nodes that were stopped means that the others were not. A mistyped id means nothing. */
     private boolean isNamedAsRunning() {
-        return !named.isEmpty() && named.stream().allMatch(this::exists);
+        return saidRunning || !named.isEmpty() && named.stream().allMatch(this::exists);
     }
 
     /** Whether the metadata or a copy knows a node. */

@@ -35,7 +35,8 @@ final class Signs {
         List<Integer> named = cluster.nodes().stream()
             .filter(id -> history.namesStopped && !cluster.running.contains(id) && !history.waiting.contains(id)).toList();
         return new NodeStates(cluster.nodes().stream().filter(id -> !history.unseen.contains(id))
-            .map(id -> signs.of(id, named.contains(id) || allStopped)).toList(), cluster.voters, phases, named, allStopped);
+            .map(id -> signs.of(id, named.contains(id) || allStopped)).toList(), cluster.voters, phases, named, allStopped,
+            false);
     }
 
     private Phase phase(int node) {

@@ -20,6 +20,7 @@ import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.RootException;
+import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.cluster.TextLogs;
 
 /** Clauses and sentences for what text logs say. */
@@ -242,5 +243,26 @@ public final class LogWords {
         }
         return phrases.size() <= MOST_FILES ? phrases : Stream.concat(phrases.stream().limit(MOST_FILES),
             Stream.of("parts of " + English.count(phrases.size() - (long) MOST_FILES, "more text log"))).toList();
+    }
+
+    /** Such as {@code 24 of 42 logs recovered, about 1 min 31 s to go}. */
+    public static String startup(Startup startup) {
+        if (startup.phase() != Startup.Phase.LOADING_LOGS) {
+            return phase(startup);
+        }
+        String toGo = startup.millisToGo().stream().filter(millis -> millis >= 1000)
+            .mapToObj(millis -> ", about " + TimeWords.lasted(millis) + " to go").findFirst().orElse("");
+        return startup.loaded() + " of " + English.count(startup.logs(), "log") + (startup.recovers() ? " recovered" : " loaded")
+            + toGo;
+    }
+
+    /** Such as {@code recovering its logs}. */
+    public static String phase(Startup startup) {
+        return switch (startup.phase()) {
+            case JOINING -> "joining the cluster";
+            case FETCHING_METADATA -> "fetching the metadata";
+            case LOADING_LOGS -> startup.recovers() ? "recovering its logs" : "loading its logs";
+            case FINISHING -> "waiting to be unfenced";
+        };
     }
 }

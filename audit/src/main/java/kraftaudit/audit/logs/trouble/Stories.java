@@ -21,6 +21,7 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.RootException;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.CutStarts;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.nodes.Unanswered;
@@ -29,6 +30,9 @@ import kraftaudit.replay.nodes.WrongAddress;
 /** Tells the trouble that text logs show. */
 public final class Stories {
     public static final String CORRECT_ADDRESS = "Set advertised.listeners to addresses that the other brokers can reach.";
+
+    public static final String GIVE_TIME = "Give Kafka more time to start. Look for a startup or liveness probe, or for a time "
+        + "limit of systemd or Docker.";
 
     /** A longer message of an exception goes below the headline. */
     private static final int LONGEST_IN_HEADLINE = 100;
@@ -193,17 +197,29 @@ public final class Stories {
         if (missing instanceof WrongAddress wrong) {
             return of(wrong, node);
         }
+        if (missing instanceof CutStarts cut) {
+            return of(cut, node);
+        }
         if (missing instanceof Missing.Fenced fenced) {
             return Tale.of(node + (fenced.complains() ? " is running, but its requests to the controllers fail"
                 : " is down or frozen"), "it has been fenced since " + time(fenced.since()) + " (" + fenced.line() + ")");
         }
         if (missing instanceof Missing.ShutDown down) {
             return Tale.of(node + " was shut down" + at(down.since()) + down.starting()
-                .map(process -> ", and its log ends during the start at " + time(process.first(), down.since()))
+                .map(process -> ", and its log ends during the start at " + time(process.first(), down.since())
+                    + process.startup().map(startup -> " (" + LogWords.startup(startup) + ")").orElse(""))
                 .orElse(", and its log shows no successful start since then"), "other nodes went on running");
         }
         return Tale.of(node + " stopped leading the quorum" + at(missing.since()) + ", while requests to it were timing out",
             "the logs do not show whether the other nodes can reach it again");
+    }
+
+    /** @param node what to call the node */
+    public static Tale of(CutStarts cut, String node) {
+        return Tale.of("something keeps ending " + node + " before it has finished starting",
+            "its last " + cut.ended().size() + " starts were each ended within " + TimeWords.lasted(cut.longest()) + ", while "
+                + LogWords.phase(cut.latest().startup().orElseThrow()) + " (" + cut.latest().ending().orElseThrow().line() + ")",
+            "Kafka logged no fatal error, so that points to a probe or a time limit");
     }
 
     /** @param node what to call the node */

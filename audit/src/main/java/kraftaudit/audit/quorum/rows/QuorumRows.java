@@ -1,4 +1,4 @@
-package kraftaudit.audit.quorum;
+package kraftaudit.audit.quorum.rows;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,8 +18,8 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.quorum.QuorumRow.Facts;
-import kraftaudit.audit.quorum.QuorumRow.Place;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -37,7 +37,7 @@ import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.Steps;
 
 /** Cuts a branch into rows. What is in force at high watermark h was written at an offset below h. */
-final class QuorumRows {
+public final class QuorumRows {
     private final ClusterReport report;
     private final CaptureHistory cluster;
     private final Branch branch;
@@ -50,7 +50,7 @@ final class QuorumRows {
     /** A batch is committed as a whole, so a level and an id in one batch take effect together: after the later of the two. */
     private final Map<Long, Long> lastInBatch = new HashMap<>();
 
-    QuorumRows(ClusterReport report, Branch branch) {
+    public QuorumRows(ClusterReport report, Branch branch) {
         this.report = report;
         cluster = report.cluster();
         this.branch = branch;
@@ -84,7 +84,7 @@ final class QuorumRows {
             brokenRules(row))).toList();
     }
 
-    List<QuorumRow> all() throws IOException {
+    public List<QuorumRow> all() throws IOException {
         List<QuorumRow> rows = undated();
         List<QuorumRow> dated = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {

@@ -1,9 +1,9 @@
-package kraftaudit.audit.quorum;
+package kraftaudit.audit.quorum.rows;
 
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
-import kraftaudit.audit.answers.ClusterIdSpan.Result;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck.Result;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
@@ -18,7 +18,7 @@ import kraftaudit.replay.copy.LogState;
  * @param bootstrap the file that has both, if no node has run yet
  */
 public record ClusterIdNow(Result result, Optional<Integer> level, Optional<String> id, Optional<CheckpointFacts> bootstrap) {
-    public static ClusterIdNow of(QuorumTable table) {
+    public static ClusterIdNow of(CheckedLog table) {
         QuorumRow last = table.rows().get(table.rows().size() - 1);
         ClusterIdNow now = bootstrap(table.cluster().cluster()).map(file -> formatted(table.cluster(), file))
             .orElseGet(() -> new ClusterIdNow(last.clusterIdResult(), last.facts().flatMap(QuorumRow.Facts::level),

@@ -1,10 +1,10 @@
-package kraftaudit.audit.quorum;
+package kraftaudit.audit.quorum.rows;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Family;
-import kraftaudit.audit.answers.ClusterIdSpan;
+import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Status;
@@ -47,8 +47,14 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
             return level.isPresent() && required.isEmpty() && clusterId.isEmpty();
         }
 
+        /** The name of the metadata.version. */
+        public String levelName() {
+            return level().map(known -> MetadataVersions.isKnown(known) ? MetadataVersions.name(known) : "level " + known)
+                .orElse(required().isPresent() ? "not set" : "unknown");
+        }
+
         /** Whether the voters are known, or their unproven record keeps the known nodes, as a new address does. */
-        boolean nodesAreKnown() {
+        public boolean nodesAreKnown() {
             if (voters.votersAreKnown()) {
                 return true;
             }
@@ -76,30 +82,30 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
     }
 
     /** The result of the cluster id check alone. */
-    public ClusterIdSpan.Result clusterIdResult() {
+    public ClusterIdCheck.Result clusterIdResult() {
         if (!brokenRules(Family.M).isEmpty()) {
-            return ClusterIdSpan.Result.FAIL;
+            return ClusterIdCheck.Result.FAIL;
         }
         return switch (facts.map(Facts::check).orElse(ClusterIdCheck.UNKNOWN)) {
-            case MISSING, DIFFERS, PREMATURE -> ClusterIdSpan.Result.FAIL;
-            case MATCHES, RECORDED -> ClusterIdSpan.Result.PASS;
-            case NOT_REQUIRED -> ClusterIdSpan.Result.NOT_APPLICABLE;
-            case UNKNOWN -> ClusterIdSpan.Result.UNDECIDED;
+            case MISSING, DIFFERS, PREMATURE -> ClusterIdCheck.Result.FAIL;
+            case MATCHES, RECORDED -> ClusterIdCheck.Result.PASS;
+            case NOT_REQUIRED -> ClusterIdCheck.Result.NOT_APPLICABLE;
+            case UNKNOWN -> ClusterIdCheck.Result.UNDECIDED;
         };
     }
 
     /** Whether the cluster id check fails for more than the nodes' different ids, which fail it under any profile. */
-    boolean failsByProfile() {
+    public boolean failsByProfile() {
         return facts.filter(known -> known.check().fails()).isPresent() || !List.of("M16").containsAll(brokenRules(Family.M));
     }
 
     /** Whether the recorded id only differs in that a voter has none. */
-    boolean lacksIdOfVoter() {
+    public boolean lacksIdOfVoter() {
         return brokenRules.contains("M15") && !brokenRules.contains("M12") && !brokenRules.contains("M14");
     }
 
     /** The broken rules about elections (E), the voters (V) or the cluster id (M). */
-    List<String> brokenRules(Family family) {
+    public List<String> brokenRules(Family family) {
         return brokenRules.stream().filter(id -> id.startsWith(family.name())).toList();
     }
 
@@ -113,7 +119,7 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         return first.isPresent() && first.getAsLong() <= highWatermark && highWatermark <= last.orElseThrow();
     }
 
-    static QuorumRow outsideLog(Place place, long from, long until) {
+    public static QuorumRow outsideLog(Place place, long from, long until) {
         return new QuorumRow(from, until, OptionalLong.empty(), OptionalLong.empty(), place, Optional.empty(), List.of());
     }
 }

@@ -1,4 +1,4 @@
-package kraftaudit.audit.quorum;
+package kraftaudit.audit.quorum.rows;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +8,7 @@ import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
-import kraftaudit.audit.answers.ClusterIdSpan;
-import kraftaudit.audit.answers.ClusterIdSpan.Result;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck.Result;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.words.Names;
 
@@ -22,37 +21,37 @@ public final class ClusterIdWords {
     }
 
     /** Whether the check fails in a row, or in a file or on a branch that no row covers. */
-    public static boolean fails(QuorumTable table) {
+    public static boolean fails(CheckedLog table) {
         return !spans(table, Result.FAIL).isEmpty() || !brokenRules(table).isEmpty()
             || table.cluster().cluster().clusterIds().size() > 1;
     }
 
     /** Why the check {@link #fails}, and which rules say more. */
-    public static String whyItFails(QuorumTable table) {
+    public static String whyItFails(CheckedLog table) {
         List<String> rules = brokenRules(table);
         return (rules.isEmpty() ? "" : "see " + English.and(rules) + "; ") + reason(table).orElseThrow()
             + (isProvisional(table) ? " (provisional)" : "");
     }
 
     /** Why the check is undecided at the end of the log. */
-    public static String whyUndecided(QuorumTable table) {
+    public static String whyUndecided(CheckedLog table) {
         QuorumRow last = table.rows().get(table.rows().size() - 1);
         return last.facts().flatMap(facts -> why(last))
             .orElseGet(() -> ClusterIdNow.of(table).id().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN);
     }
 
-    private static boolean isProvisional(QuorumTable table) {
+    private static boolean isProvisional(CheckedLog table) {
         boolean byProfile = table.rows().stream().anyMatch(QuorumRow::failsByProfile) || !brokenRules(table).isEmpty();
         return byProfile && table.cluster().analysis().profile().tentative();
     }
 
     /** The result, and why the check fails or is undecided. */
-    public static String summary(QuorumTable table) {
+    public static String summary(CheckedLog table) {
         return result(table) + reason(table).map(why -> ", because " + why).orElse("");
     }
 
     /** Such as {@code passes at high watermarks 26 to 122}. */
-    public static String result(QuorumTable table) {
+    public static String result(CheckedLog table) {
         if (fails(table)) {
             boolean inRows = !spans(table, Result.FAIL).isEmpty();
             return "FAILS" + (inRows ? " at " + where(table, Result.FAIL) : "") + (isProvisional(table) ? " (provisional)" : "");
@@ -75,11 +74,11 @@ public final class ClusterIdWords {
         }
         QuorumRow.Facts last = decided.get(decided.size() - 1).facts().orElseThrow();
         return "not applicable " + (last.level().isEmpty() ? "before a metadata.version is set"
-            : "at metadata.version " + QuorumWords.level(last)) + undecided;
+            : "at metadata.version " + last.levelName()) + undecided;
     }
 
     /** Why the check fails or is undecided. */
-    public static Optional<String> reason(QuorumTable table) {
+    public static Optional<String> reason(CheckedLog table) {
         if (!fails(table)) {
             Optional<QuorumRow> open = table.rows().stream().filter(row -> row.clusterIdResult() == Result.UNDECIDED
                 && row.facts().filter(ClusterIdWords::isOpen).isPresent()).findFirst();
@@ -101,7 +100,7 @@ public final class ClusterIdWords {
     }
 
     /** Why the check fails or is undecided in a row. */
-    static Optional<String> why(QuorumRow row) {
+    public static Optional<String> why(QuorumRow row) {
         QuorumRow.Facts facts = row.facts().orElseThrow();
         String notShown = facts.clusterId().isPresent() ? UnnamedVoters.WHY_UNDECIDED : NOT_SHOWN;
         return switch (facts.check()) {
@@ -130,28 +129,28 @@ public final class ClusterIdWords {
         };
     }
 
-    private static List<QuorumRow> decided(QuorumTable table) {
+    private static List<QuorumRow> decided(CheckedLog table) {
         return table.rows().stream().filter(row -> row.clusterIdResult() != Result.UNDECIDED).toList();
     }
 
-    private static List<String> brokenRules(QuorumTable table) {
+    private static List<String> brokenRules(CheckedLog table) {
         return table.cluster().findings().stream()
             .filter(finding -> finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE)
             .map(Finding::ruleId).distinct().sorted().toList();
     }
 
-    private static List<ClusterIdSpan> spans(QuorumTable table, Result result) {
-        return table.clusterIdCheck().stream().filter(span -> span.result() == result).toList();
+    private static List<CheckedLog.Stretch> spans(CheckedLog table, Result result) {
+        return table.stretches().stream().filter(span -> span.result() == result).toList();
     }
 
-    private static String where(QuorumTable table, Result result) {
-        List<ClusterIdSpan> spans = spans(table, result);
+    private static String where(CheckedLog table, Result result) {
+        List<CheckedLog.Stretch> spans = spans(table, result);
         if (spans.size() > RANGES_NAMED) {
             return spans.size() + " ranges of high watermarks between " + Names.number(spans.get(0).first()) + " and "
                 + Names.number(spans.get(spans.size() - 1).last());
         }
         boolean single = spans.size() == 1 && spans.get(0).first() == spans.get(0).last();
         return (single ? "high watermark " : "high watermarks ")
-            + English.and(spans.stream().map(span -> QuorumWords.range(span.first(), span.last())).toList());
+            + English.and(spans.stream().map(span -> Names.range(span.first(), span.last())).toList());
     }
 }

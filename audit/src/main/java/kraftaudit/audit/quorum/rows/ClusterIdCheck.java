@@ -1,4 +1,4 @@
-package kraftaudit.audit.quorum;
+package kraftaudit.audit.quorum.rows;
 
 /** What the log holds of KIP-1262's ClusterIdRecord in a stretch. */
 public enum ClusterIdCheck {
@@ -20,4 +20,7 @@ public enum ClusterIdCheck {
     public boolean fails() {
         return this == MISSING || this == DIFFERS || this == PREMATURE;
     }
+
+    /** What the check comes to in a row, with the rules that are broken there. */
+    public enum Result { PASS, FAIL, UNDECIDED, NOT_APPLICABLE }
 }

@@ -1,0 +1,36 @@
+package kraftaudit.audit.cli;
+
+import java.util.Locale;
+import java.util.Optional;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Answers;
+
+/** The value of {@code --fail-on} for {@code audit}: a severity of findings, or an urgency of diagnoses. */
+enum AuditThreshold {
+    VIOLATION, IRREGULAR, NOTE, NEVER, ACT_NOW, LOST, DOWN, AT_RISK, OVER, UNCERTAIN;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    boolean isReachedBy(AuditReport report) {
+        if (compareTo(NEVER) <= 0) {
+            return isReachedBy(report.worst());
+        }
+        return Answers.of(report).triage().urgency().filter(worst -> worst.compareTo(Urgency.valueOf(name())) <= 0).isPresent();
+    }
+
+    /** Settings alone have no diagnoses. What is wrong with them keeps a node down, at worst. */
+    boolean isReachedBy(Optional<Severity> worst) {
+        AuditCommand.FailOn least = switch (this) {
+            case VIOLATION, ACT_NOW, LOST -> AuditCommand.FailOn.VIOLATION;
+            case IRREGULAR, DOWN, AT_RISK -> AuditCommand.FailOn.IRREGULAR;
+            case NOTE, OVER, UNCERTAIN -> AuditCommand.FailOn.NOTE;
+            case NEVER -> AuditCommand.FailOn.NEVER;
+        };
+        return worst.filter(least::failsOn).isPresent();
+    }
+}

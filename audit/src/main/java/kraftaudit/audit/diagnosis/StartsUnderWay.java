@@ -1,0 +1,38 @@
+package kraftaudit.audit.diagnosis;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.audit.advice.Action;
+
+/** Nobody has to start a node that is starting already. To the gate it is the same start, so this comes after the gate. */
+final class StartsUnderWay {
+    private StartsUnderWay() {
+    }
+
+    /** A node that an earlier step stops or changes has to be started anew. */
+    static List<Action> awaited(List<Action> plan, List<Integer> starting) {
+        Set<Integer> untouched = new HashSet<>(starting);
+        List<Action> steps = new ArrayList<>();
+        for (Action action : plan) {
+            if (action.type() != Action.Type.START) {
+                untouched.removeAll(action.nodes());
+                steps.add(action);
+                continue;
+            }
+            Map<Boolean, List<Integer>> underWay = action.nodes().stream()
+                .collect(Collectors.partitioningBy(untouched::contains));
+            if (!underWay.get(false).isEmpty()) {
+                steps.add(action.on(underWay.get(false)));
+            }
+            if (!underWay.get(true).isEmpty()) {
+                steps.add(Action.of(Action.Type.WAIT, underWay.get(true), "Wait for the start to finish, and do not force an "
+                    + "unclean election meanwhile. A restart would begin the start anew, so start Kafka only if it has ended."));
+            }
+        }
+        return steps;
+    }
+}

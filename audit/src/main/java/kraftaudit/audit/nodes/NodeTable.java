@@ -1,0 +1,130 @@
+package kraftaudit.audit.nodes;
+
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.cluster.Startup;
+import kraftaudit.replay.nodes.NodeEnd;
+
+/** The nodes at the end as a table: a row for the quorum, and one for all nodes that are in the same state. */
+public final class NodeTable {
+    /** A longer list of nodes does not fit into the first column. */
+    private static final int LONGEST_NAME = 22;
+    /** Nodes whose times are closer than this went down together. */
+    private static final long TOGETHER_MS = 3_000;
+    private static final DateTimeFormatter ISO = new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+    private final ClusterEnd end;
+    private final Nodes nodes;
+    private final boolean isLeaderless;
+    private final boolean isSeenRunning;
+    private final long endTime;
+
+    /** @param name such as {@code Brokers 11 and 12} */
+    public record Row(String name, String words) {
+    }
+
+    /**
+     * One node, for programs. Later releases can add states.
+     *
+     * @param since  null if it is unknown
+     * @param quorum what it does as a voter; {@code NONE} if it is none
+     * @param phase  that of a start that has not finished; null without one
+     */
+    public record NodeAtEnd(int node, String state, Optional<String> since, String causeKind, String quorum, String broker,
+                            Optional<String> phase, String text) {
+    }
+
+    public NodeTable(Analysis analysis) {
+        end = ClusterEnd.of(analysis);
+        nodes = Nodes.of(analysis);
+        isLeaderless = !end.mayHaveLeader();
+        isSeenRunning = Histories.of(analysis).isAnySeenRunning();
+        endTime = analysis.last().timestamp();
+    }
+
+    public List<Row> rows() {
+        Map<List<Object>, List<NodeEnd>> alike = new LinkedHashMap<>();
+        end.nodes().stream().sorted(Comparator.comparing((NodeEnd node) -> node.vote() == NodeEnd.Vote.NONE)
+                .thenComparing(node -> node.vote() != NodeEnd.Vote.LEADS))
+            .forEach(node -> alike.computeIfAbsent(List.of(node.state(), node.cause(), node.vote(), node.broker(),
+                node.startup().map(Startup::phase)), any -> new ArrayList<>()).add(node));
+        Optional<Row> quorum = quorum().map(words -> new Row("Quorum", isSeenRunning || isLeaderless ? words
+            : words + "; nothing shows whether it is still running"));
+        return Stream.concat(quorum.stream(), alike.values().stream().map(this::row)).toList();
+    }
+
+    public List<NodeAtEnd> entries() {
+        return end.nodes().stream().map(node -> new NodeAtEnd(node.id(), node.state().name(),
+            Optional.of(node.since()).filter(TimeWords::isTime).map(time -> ISO.format(Instant.ofEpochMilli(time))),
+            node.cause().name(), node.vote().name(), node.broker().name(), node.startup().map(start -> start.phase().name()),
+            words(List.of(node)))).toList();
+    }
+
+    private Row row(List<NodeEnd> alike) {
+        List<Integer> ids = alike.stream().map(NodeEnd::id).toList();
+        String name = nodes.name(ids);
+        if (name.length() <= LONGEST_NAME) {
+            return new Row(English.sentences(List.of(name)), words(alike));
+        }
+        return new Row(nodes.counted(ids), words(alike) + " (" + Nodes.listed(ids) + ")");
+    }
+
+    /** Of several starts, the slowest stands for all. */
+    private String words(List<NodeEnd> alike) {
+        NodeEnd slowest = Collections.max(alike, Comparator.comparingLong(node -> node.startup()
+            .map(start -> start.millisToGo().orElse(Long.MAX_VALUE)).orElse(0L)));
+        LongSummaryStatistics times = alike.stream().mapToLong(NodeEnd::since).summaryStatistics();
+        String since = since(times.getMax());
+        if (times.getMin() < 0) {
+            since = "";
+        } else if (times.getMax() - times.getMin() > TOGETHER_MS) {
+            since = ", the last" + since;
+        }
+        return NodeWords.of(slowest, since, end.term().map(term -> since(term.elected())).orElse(""), !isLeaderless);
+    }
+
+    private String since(long time) {
+        return TimeWords.isTime(time) ? " since " + TimeWords.second(time, endTime) : "";
+    }
+
+    private Optional<String> quorum() {
+        List<NodeEnd> voters = end.voters();
+        if (voters.isEmpty()) {
+            return Optional.empty();
+        }
+        if (voters.stream().anyMatch(voter -> voter.vote() == NodeEnd.Vote.OTHER_SIDE)) {
+            return Optional.of("split");
+        }
+        if (isLeaderless) {
+            boolean perhaps = voters.stream().anyMatch(voter -> voter.state() == NodeEnd.State.PERHAPS_DOWN);
+            return Optional.of((perhaps ? "perhaps " : "") + "without a leader; an election needs "
+                + (voters.size() == 1 ? "the only voter" : voters.size() / 2 + 1 + " of the " + voters.size() + " voters"));
+        }
+        if (voters.stream().noneMatch(voter -> voter.vote() == NodeEnd.Vote.LEADS)) {
+            return Optional.of("not shown to have a leader");
+        }
+        boolean hasLostAny = voters.stream().anyMatch(NodeEnd::isLostVote);
+        if (end.spareVoters() == 0) {
+            return Optional.of(hasLostAny ? "cannot lose another voter" : "cannot lose any voter");
+        }
+        boolean allShown = voters.stream().noneMatch(voter -> voter.vote() == NodeEnd.Vote.NOT_SHOWN
+            || voter.vote() == NodeEnd.Vote.NO_LEADER);
+        return Optional.of("can lose " + (allShown ? "" : "at most ") + end.spareVoters() + (hasLostAny ? " more" : "")
+            + " of its " + voters.size() + " voters");
+    }
+}

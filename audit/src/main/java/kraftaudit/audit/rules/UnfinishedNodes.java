@@ -1,0 +1,124 @@
+package kraftaudit.audit.rules;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.ClusterInput;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.logs.trouble.LogWords;
+import kraftaudit.audit.logs.trouble.Stories;
+import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.nodes.ClusterEnd;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.replay.cluster.FailedCalls;
+import kraftaudit.replay.cluster.Startup;
+import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Blame;
+import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.CutStarts;
+import kraftaudit.replay.nodes.NodeEnd;
+
+/** Nodes that run and yet do not work, although Kafka logs no error: starts that do not finish, and voters that fetch nothing. */
+final class UnfinishedNodes {
+    private final Analysis analysis;
+    private final Nodes nodes;
+    private final Verdict verdict;
+
+    private UnfinishedNodes(Analysis analysis, Verdict verdict) {
+        this.analysis = analysis;
+        this.verdict = verdict;
+        nodes = Nodes.of(analysis);
+    }
+
+    /** Returns whether the node's start was reported. */
+    static boolean checkStart(ClusterInput input, NodeEnd node, Verdict verdict) {
+        UnfinishedNodes rule = new UnfinishedNodes(input.analysis(), verdict);
+        if (node.startup().isEmpty()) {
+            return false;
+        }
+        Optional<CutStarts> cut = input.textLogs().ofNode(node.id()).stream().flatMap(log -> CutStarts.of(log).stream())
+            .findFirst();
+        if (cut.isPresent()) {
+            rule.reportCut(node.id(), cut.get());
+            return true;
+        }
+        boolean loads = node.state() == NodeEnd.State.STARTING && node.startup().get().phase() == Startup.Phase.LOADING_LOGS;
+        if (loads) {
+            rule.reportLoading(node);
+        }
+        return loads;
+    }
+
+    /** What else reports that the node is away. */
+    private List<Object> incidents(int node) {
+        return List.copyOf(Histories.of(analysis).lastingIncidents(node));
+    }
+
+    private void reportCut(int node, CutStarts cut) {
+        List<Integer> ids = List.of(node);
+        Tale story = Stories.of(cut, nodes.name(ids));
+        Assessment assessment = Assessment.of(Urgency.DOWN, CutStarts.class, story.summary()).joining(incidents(node))
+            .as(Assessment.Role.CAUSE).about(ids).blaming(cut.blame(node)).at(cut.since().utc().orElse(-1))
+            .because(story.rest().orElseThrow()).shownBy(List.of(cut.latest().ending().orElseThrow().line().toString()))
+            .needs(Action.of(Action.Type.CHECK, ids, Stories.GIVE_TIME)).needs(Action.start(ids));
+        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", story.headline(), List.of(assessment));
+    }
+
+    private void reportLoading(NodeEnd node) {
+        List<Integer> ids = List.of(node.id());
+        Startup startup = node.startup().orElseThrow();
+        List<Object> incidents = incidents(node.id());
+        String found = nodes.name(ids) + " is still starting: " + LogWords.startup(startup);
+        Assessment assessment = Assessment.of(incidents.isEmpty() ? Urgency.AT_RISK : Urgency.DOWN, Startup.class,
+            IncidentWords.sentence(found)).joining(incidents).as(Assessment.Role.CAUSE).about(ids).at(node.since())
+            .needs(Action.start(ids));
+        if (startup.recovers()) {
+            assessment = assessment.because("Its last stop was not clean, so Kafka has to check the end of every log.")
+                .needs(Action.of(Action.Type.FOLLOW_UP, ids, "Make the next start shorter. Give Kafka enough time to shut down, "
+                    + "and raise num.recovery.threads.per.data.dir."));
+        }
+        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(assessment));
+    }
+
+    static void checkVoters(ClusterInput input, Verdict verdict) {
+        UnfinishedNodes rule = new UnfinishedNodes(input.analysis(), verdict);
+        ClusterEnd.of(input.analysis()).nodes().stream().filter(node -> node.vote() == NodeEnd.Vote.STUCK)
+            .forEach(node -> rule.reportStuck(node.id()));
+    }
+
+    /** A voter that hears no leader stands for election, which unseats the leader unless the release has pre-vote. */
+    private void reportStuck(int node) {
+        List<Integer> ids = List.of(node);
+        List<Object> effects = analysis.unplanned().stream().filter(Incident::lasts)
+            .filter(incident -> incident.type() == Incident.Type.ELECTION_STORM
+                || incident.type() == Incident.Type.VOTERS_BEHIND && incident.nodes(Episode.Type.VOTER_DOWN).contains(node))
+            .map(Object.class::cast).toList();
+        Optional<FailedCalls> timeouts = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.failedCalls().stream())
+            .filter(calls -> calls.purpose() == FailedCalls.Purpose.QUORUM).reduce((earlier, later) -> later)
+            .filter(FailedCalls::timedOut);
+        String found = nodes.name(ids) + " is running, but its metadata log does not grow";
+        Assessment assessment = Assessment.of(Urgency.AT_RISK, NodeEnd.Vote.STUCK, IncidentWords.sentence(found))
+            .joining(effects).as(Assessment.Role.CAUSE).about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids));
+        if (timeouts.isPresent()) {
+            assessment = assessment.blaming(new Blame(CauseKind.SLOW_NETWORK, ids))
+                .because("Its requests to the leader time out (" + timeouts.get().line() + "). A voter that hears no leader "
+                    + "stands for election, which can unseat the leader.")
+                .needs(Action.of(Action.Type.CHECK, ids, "Check the bandwidth and the latency of its link to the other "
+                    + "controllers."))
+                .needs(Action.of(Action.Type.CHANGE_SETTING, ids, "If the link cannot be made faster, raise "
+                    + "controller.quorum.request.timeout.ms and controller.quorum.fetch.timeout.ms, for example to 30000."));
+        } else {
+            assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
+                "Find out why it does not fetch from the leader. Look for errors of the RaftManager in server.log."));
+        }
+        verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
+    }
+}

@@ -1,0 +1,65 @@
+package kraftaudit.replay.nodes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.Startup;
+
+/**
+ * The last starts of a node, which something outside Kafka ended in one phase and after about the same time. A probe or a time
+ * limit does that.
+ *
+ * @param ended at least two, in their order
+ */
+public record CutStarts(List<KafkaProcess> ended) implements Missing {
+    public CutStarts {
+        ended = List.copyOf(ended);
+    }
+
+    /** Empty if a later start has finished, failed by itself, or outlived the limit. */
+    public static Optional<CutStarts> of(NodeLog log) {
+        List<KafkaProcess> all = new ArrayList<>(log.processes());
+        Optional<KafkaProcess> underWay = log.current().filter(process -> process.ending().isEmpty());
+        underWay.ifPresent(all::remove);
+        List<KafkaProcess> ended = new ArrayList<>();
+        for (int i = all.size() - 1; i >= 0 && isCutLike(all.get(i), all.get(all.size() - 1)); i--) {
+            ended.add(0, all.get(i));
+        }
+        CutStarts found = new CutStarts(ended);
+        boolean gotFurther = ended.size() > 1 && underWay.filter(process -> process.startup().isEmpty()
+            || lived(process) > 2 * found.longest()).isPresent();
+        return ended.size() < 2 || gotFurther ? Optional.empty() : Optional.of(found);
+    }
+
+    private static boolean isCutLike(KafkaProcess process, KafkaProcess latest) {
+        return process.startup().isPresent() && process.ending().filter(ending -> !ending.isFailure()).isPresent()
+            && process.startup().map(Startup::phase).equals(latest.startup().map(Startup::phase))
+            && 2 * Math.min(lived(process), lived(latest)) >= Math.max(lived(process), lived(latest));
+    }
+
+    private static long lived(KafkaProcess process) {
+        return process.last().millis() - process.first().millis();
+    }
+
+    /** For how many milliseconds the longest of them logged. */
+    public long longest() {
+        return ended.stream().mapToLong(CutStarts::lived).max().orElseThrow();
+    }
+
+    public KafkaProcess latest() {
+        return ended.get(ended.size() - 1);
+    }
+
+    @Override
+    public LogTime since() {
+        return ended.get(0).first();
+    }
+
+    @Override
+    public Blame blame(int node) {
+        return new Blame(CauseKind.of(latest().ending().orElseThrow()), List.of(node));
+    }
+}

@@ -1,0 +1,172 @@
+package kraftaudit.replay.nodes;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.replay.cluster.Broker;
+import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.KafkaProcess;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.nodes.NodeEnd.State;
+import kraftaudit.replay.nodes.NodeEnd.Vote;
+import kraftaudit.replay.nodes.NodeSigns.Sign;
+
+/**
+ * Decides how each node is at the end. The newest process counts: a broker that the metadata shows as shut down may be starting
+ * again, or run as a mere controller.
+ *
+ * @param leader    that of the last epoch in the metadata log
+ * @param endTime   that of the last metadata record; negative if there is none
+ * @param otherDisk the voters whose copies have another directory id than the quorum knows
+ * @param otherSide the nodes that have committed other records than the main branch
+ * @param leftEpoch the nodes whose quorum-state names the leader of a later epoch than their own log has
+ */
+public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTime, TextLogs logs, boolean isLeaderless,
+                       Set<Integer> otherDisk, Set<Integer> otherSide, Set<Integer> leftEpoch) {
+    /** A node fetches twice a second, and a starting broker logs every two seconds. */
+    private static final long STALE_MS = 30_000;
+
+    private record Condition(State state, long since) {
+    }
+
+    /**
+     * @param signs empty if the node was not copied
+     * @param broker its broker's last phase
+     * @param since when that began; negative if it is unknown
+     */
+    public NodeEnd of(NodeHistory node, Optional<NodeSigns> signs, Broker.Phase broker, long since) {
+        Optional<KafkaProcess> newest = newest(node.id(), signs);
+        long outOfService = broker.isDown() ? since : -1;
+        boolean isShown = signs.isPresent() || broker != Broker.Phase.UNREGISTERED || newest.isPresent();
+        Condition condition = newest.flatMap(process -> byProcess(node, process, signs, outOfService))
+            .or(() -> broker == Broker.Phase.STARTING ? byRegistration(signs, outOfService) : Optional.empty())
+            .orElseGet(() -> byOtherSigns(node, isShown, outOfService));
+        boolean failed = condition.state() == State.FAILED_START || condition.state() == State.HALTED;
+        CauseKind cause = failed ? CauseKind.of(newest.orElseThrow().ending().orElseThrow()) : node.blame().kind();
+        return new NodeEnd(node.id(), condition.state(), condition.since(), condition.state() == State.UP ? CauseKind.NOT_SHOWN
+            : cause, newest.flatMap(KafkaProcess::startup), vote(node.id(), condition.state(), signs, newest), broker);
+    }
+
+    /** Empty if the node's own metadata log goes on long after its text log, which then shows an earlier time. */
+    private Optional<KafkaProcess> newest(int node, Optional<NodeSigns> signs) {
+        long lastRecord = signs.map(NodeSigns::lastRecord).orElse(-1L);
+        return logs.ofNode(node).stream().max(Comparator.comparing(NodeLog::last)).flatMap(NodeLog::current)
+            .filter(process -> process.last().utc().isEmpty() || lastRecord - process.last().millis() <= Absences.SLACK_MS);
+    }
+
+    /** Empty if the text log leaves it open. */
+    private Optional<Condition> byProcess(NodeHistory node, KafkaProcess process, Optional<NodeSigns> signs, long outOfService) {
+        boolean seenRunning = has(signs, Sign.SEEN_RUNNING);
+        if (process.ending().isPresent()) {
+            Ending ending = process.ending().get();
+            State state = switch (ending.kind()) {
+                case FAILED_START -> State.FAILED_START;
+                case HALTED -> State.HALTED;
+                case STOPPED, SHUTDOWN_UNFINISHED, VANISHED -> State.DOWN;
+            };
+            return node.liveness() == Liveness.RUNNING ? Optional.empty()
+                : Optional.of(new Condition(state, ending.at().utc().orElse(-1)));
+        }
+        // Connections are refused until a start has finished, so that shows no failure.
+        boolean hasFailed = node.failure().filter(absence -> absence.isUnheard() || process.startup().isEmpty()).isPresent();
+        if (hasFailed || has(signs, Sign.SAID_STOPPED) && !seenRunning) {
+            return Optional.empty();
+        }
+        long last = process.last().utc().orElse(-1);
+        if (process.startup().isPresent()) {
+            boolean endsWithQuorum = quorum.hasNoLeader() && last - endTime <= STALE_MS;
+            boolean goesOn = seenRunning || last > 0 && latestTime() - last <= STALE_MS && !endsWithQuorum;
+            return Optional.of(new Condition(goesOn ? State.STARTING : State.PERHAPS_STARTING, process.first().utc().orElse(-1)));
+        }
+        // Its broker is out of service, and yet a process has finished starting since.
+        long ready = process.ready().flatMap(time -> time.utc().stream().boxed().findFirst()).orElse(-1L);
+        boolean isBack = outOfService > 0 && ready > outOfService && node.unanswered().isEmpty();
+        return isBack ? Optional.of(new Condition(State.UP, ready)) : Optional.empty();
+    }
+
+    /** Its broker has registered, and has not been unfenced since. */
+    private static Optional<Condition> byRegistration(Optional<NodeSigns> signs, long registered) {
+        if (has(signs, Sign.SEEN_RUNNING)) {
+            return Optional.of(new Condition(State.STARTING, registered));
+        }
+        return has(signs, Sign.SAID_STOPPED) ? Optional.empty() : Optional.of(new Condition(State.PERHAPS_STARTING, registered));
+    }
+
+    private long latestTime() {
+        return logs.nodes().stream().flatMapToLong(log -> log.last().utc().stream()).reduce(endTime, Math::max);
+    }
+
+    /** @param isShown whether any file or record is about the node */
+    private Condition byOtherSigns(NodeHistory node, boolean isShown, long outOfService) {
+        long since = node.last().map(Absence::from).orElse(outOfService);
+        if (node.failure().isPresent()) {
+            return new Condition(node.failure().get().isUnheard() ? State.UNHEARD : State.DOWN, since);
+        }
+        if (node.liveness().isKnownDown()) {
+            return new Condition(State.DOWN, since);
+        }
+        if (node.liveness().mayBeDown()) {
+            return new Condition(node.liveness() == Liveness.WAITING ? State.WAITING : State.PERHAPS_DOWN, since);
+        }
+        if (node.unanswered().isPresent()) {
+            return new Condition(State.UNANSWERED, node.unanswered().get().missed());
+        }
+        if (quorum.forgetful().contains(node.id())) {
+            return new Condition(State.NO_LOG, -1);
+        }
+        if (quorum.down().contains(node.id()) || quorum.silent().contains(node.id())) {
+            return new Condition(State.UNANSWERED, since);
+        }
+        return new Condition(isShown || leader.equals(Optional.of(node.id())) ? State.UP : State.NOT_SHOWN, -1);
+    }
+
+    private Vote vote(int node, State state, Optional<NodeSigns> signs, Optional<KafkaProcess> newest) {
+        if (!quorum.voters().contains(node)) {
+            return Vote.NONE;
+        }
+        if (state == State.NOT_SHOWN) {
+            return Vote.NOT_SHOWN;
+        }
+        if (state != State.UP && state != State.STARTING && state != State.WAITING) {
+            return Vote.AWAY;
+        }
+        if (otherSide.contains(node)) {
+            return Vote.OTHER_SIDE;
+        }
+        if (otherDisk.contains(node)) {
+            return Vote.OTHER_DISK;
+        }
+        if (isLeaderless || state == State.WAITING || endTime < 0) {
+            return Vote.NO_LEADER;
+        }
+        if (signs.isPresent() && isStuck(signs.get(), newest)) {
+            return Vote.STUCK;
+        }
+        if (quorum.campaigning().contains(node)) {
+            return Vote.NO_LEADER;
+        }
+        if (leader.equals(Optional.of(node))) {
+            return Vote.LEADS;
+        }
+        return signs.filter(copy -> endTime - copy.lastRecord() <= STALE_MS).isPresent() ? Vote.FOLLOWS : Vote.NOT_SHOWN;
+    }
+
+    /**
+     * Whether the others wrote on for long while it ran and fetched nothing. A text log that is newer than the metadata log does
+     * not show that alone, because it may have been copied later.
+     */
+    private boolean isStuck(NodeSigns copy, Optional<KafkaProcess> newest) {
+        long ranUntil = copy.has(Sign.SEEN_RUNNING) ? copy.lastNote() : -1;
+        if (leftEpoch.contains(copy.id())) {
+            ranUntil = newest.stream().flatMapToLong(process -> process.last().utc().stream()).reduce(ranUntil, Math::max);
+        }
+        long waitsSince = Math.max(copy.lastRecord(), copy.lastStart());
+        return waitsSince > 0 && Math.min(ranUntil, endTime) - waitsSince > STALE_MS;
+    }
+
+    private static boolean has(Optional<NodeSigns> signs, Sign sign) {
+        return signs.filter(copy -> copy.has(sign)).isPresent();
+    }
+}
