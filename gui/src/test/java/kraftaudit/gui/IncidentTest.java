@@ -53,6 +53,7 @@ class IncidentTest {
     @Test
     void anUndecidedChangeIsNotCalledCommitted() {
         opened.open("dynamic-4.1");
+        opened.run(() -> opened.model().go(39));
         String state = opened.state();
         assertTrue(state.contains("Committed voters\n1, 2, 3\nif it was reached, offset 38\n"), state);
     }
