@@ -185,14 +185,23 @@ public final class ElectionCampaign {
         return machines.kafka().isBefore39() ? "" : "{\"version\":0,\"brokerEpoch\":" + epoch + "}";
     }
 
-    /** Runs every step of the script. All nodes are on this machine, so one call does a step on all of them. */
+    /** Runs every step of the script. All nodes are on this machine, so one call does a step on all brokers. */
     private void repair(Path copies) throws Exception {
         Operator.product(Stream.of("plan", "--stopped", "--output", machines.work().resolve("fix").toString(),
             copies.toString()));
         for (JsonNode step : Operator.ask("plan", "--stopped", copies.toString()).get("plan")) {
             for (JsonNode command : step.get("commands")) {
                 if (command.asText().contains("fix.sh") && !step.get("action").asText().equals("FOLLOW_UP")) {
-                    machines.run(1, command.asText().replace("/path/outside/log-dirs", machines.old().toString()));
+                    String filled = command.asText().replace("/path/outside/log-dirs", machines.old().toString());
+                    List<String> nodes = new ArrayList<>();
+                    step.get("nodes").forEach(node -> nodes.add(node.asText()));
+                    // Without settings, and before 3.7 without a directory id, the script has to be told where the log is.
+                    if (nodes.remove("1")) {
+                        machines.run(1, "DATA=" + machines.data(1) + " " + filled);
+                    }
+                    if (!nodes.isEmpty() || step.get("nodes").isEmpty() || filled.contains("verify-")) {
+                        machines.run(1, filled);
+                    }
                 }
             }
         }
