@@ -114,6 +114,7 @@ public final class Sources {
         List<String> limits = new ArrayList<>(LogWords.unread(logs.files()));
         Set<String> used = logs.nodes().stream().flatMap(log -> log.files().stream()).collect(Collectors.toSet());
         List<String> unused = logs.files().stream().filter(file -> !file.hasMuchUnread() && file.failure().isEmpty())
+            .filter(file -> file.lines() > 0)
             .map(TextLogs.FileRead::name).filter(name -> !used.contains(name)).toList();
         if (!unused.isEmpty()) {
             limits.add(UnusedSettings.some(unused) + " (the audit could not tell which node wrote the lines)");

@@ -1,5 +1,6 @@
 package kraftaudit.audit.logs;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -92,7 +93,10 @@ public record ChosenLogs(List<Node> nodes, List<LogTrouble> trouble, List<TextLo
 
     /** @param clusters their histories say what became of the nodes whose text logs simply end */
     public static ChosenLogs of(TextLogs logs, List<Analysis> clusters, Filter filter) {
-        List<Node> nodes = logs.nodes().stream().filter(filter::wants).map(node -> new Node(node, LogRow.of(node).stream()
+        boolean isOneNode = logs.nodes().stream().map(NodeLog::nodeId).distinct().count() == 1;
+        Stream<NodeLog> ordered = isOneNode ? logs.nodes().stream().sorted(Comparator.comparing(NodeLog::last))
+            : logs.nodes().stream();
+        List<Node> nodes = ordered.filter(filter::wants).map(node -> new Node(node, LogRow.of(node).stream()
             .filter(row -> filter.wants(row.first(), row.last(), row.kind(), row.event())).toList())).toList();
         List<LogTrouble> trouble = LogTrouble.of(logs, new Remedies(logs, OptionalLong.empty()), log -> absence(log, clusters))
             .stream().filter(found -> filter.wants(found.node()) && filter.wants(found)).toList();

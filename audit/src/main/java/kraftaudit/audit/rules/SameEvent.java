@@ -35,8 +35,8 @@ import kraftaudit.replay.nodes.Reachability;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {
-    private static final Set<String> VAGUE = Set.of("REGISTRATION_TIMED_OUT", "START_TIMED_OUT", "NO_HIGH_WATERMARK",
-        "NODE_UNREACHABLE");
+    private static final Set<String> VAGUE = Set.of("REGISTRATION_TIMED_OUT", "GAVE_UP_ON_CONTROLLERS", "START_TIMED_OUT",
+        "NO_HIGH_WATERMARK", "NODE_UNREACHABLE");
     /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
     private static final List<String> ON_SETTINGS = List.of("N02", "N09", "N13");
     private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");

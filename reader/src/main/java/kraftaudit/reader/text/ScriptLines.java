@@ -17,13 +17,16 @@ final class ScriptLines {
         + "|Because controller\\.quorum\\.voters is not set.*");
     private static final Pattern OF_BITNAMI = Pattern.compile("kafka [0-9:.]{11} (ERROR ==> )?");
     private static final List<String> ROUTINE = List.of("===> ", "uid=", "Running in ", "SSL is enabled", "SASL is enabled",
-        "Formatting ", "CLUSTER_ID not set", "Using ", "Bootstrap metadata: ");
+        "Formatting ", "CLUSTER_ID not set", "Using ", "Bootstrap metadata: ", "Command [/usr/local/bin/", "At line:", "+ ");
+    /** PowerShell puts the name of a program before the first line of its standard error. */
+    private static final Pattern OF_POWERSHELL = Pattern.compile("^(?:docker|podman|kubectl|docker-compose)(?:\\.exe)? : ");
 
     private ScriptLines() {
     }
 
     /** The error with which a script ends the container; null for any other line. */
-    static Head error(String line) {
+    static Head error(String printed) {
+        String line = OF_POWERSHELL.matcher(printed).replaceFirst("");
         Matcher missing = MISSING.matcher(line);
         if (missing.matches()) {
             return head("Error: environment variable \"" + missing.group(1) + "\" is not set");
@@ -41,6 +44,6 @@ final class ScriptLines {
 
     /** Whether it only reports a script's progress. */
     static boolean isRoutine(String line) {
-        return ROUTINE.stream().anyMatch(line::startsWith) || OF_BITNAMI.matcher(line).lookingAt();
+        return ROUTINE.stream().anyMatch(line::startsWith) || line.endsWith("] FAILED !") || OF_BITNAMI.matcher(line).lookingAt();
     }
 }

@@ -1,6 +1,9 @@
 package kraftaudit.audit.logs.trouble;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
@@ -16,9 +19,11 @@ final class Blockers {
     private static final long MOMENT = 2_000;
     /** Most elections succeed within three attempts. */
     private static final int LONG_CAMPAIGN = 10;
+    /** Each of these has waited for a whole election timeout. */
+    private static final int FAILED_PRE_VOTES = 3;
     /** Why a node may be waiting for the quorum, the most telling first. */
     private static final List<String> REASONS_TO_WAIT = List.of("DUPLICATE_BROKER", "REGISTRATION_REFUSED", "UNKNOWN_HOST",
-        "RAFT_ERROR", "NODE_UNREACHABLE", "NO_HIGH_WATERMARK");
+        "RAFT_ERROR", "NODE_UNREACHABLE", "NO_VOTERS", "NO_HIGH_WATERMARK");
 
     private Blockers() {
     }
@@ -39,7 +44,7 @@ final class Blockers {
         }
         List<String> reasons = startHangs || noLeader ? REASONS_TO_WAIT : List.of();
         return reasons.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
-            .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> campaign(recent));
+            .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> withoutLeader(process, recent));
     }
 
     /** The wait for a high watermark ends a moment after a leader is found. */
@@ -51,9 +56,14 @@ final class Blockers {
             .anyMatch(event -> event.last().millis() - Math.max(event.first().millis(), process.first().millis()) > STUCK);
     }
 
-    /** Many elections in a row, after which the node has found no leader. */
-    private static List<LogEvent> campaign(List<LogEvent> recent) {
-        return recent.stream().filter(event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN)
+    /** Many elections in a row, or the loss of all voters, after which the node has found no leader. */
+    private static List<LogEvent> withoutLeader(KafkaProcess process, List<LogEvent> recent) {
+        Predicate<LogEvent> campaigns = event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN
+            || event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES;
+        // A new node of a dynamic quorum has no voters either, but it is in epoch 0.
+        Predicate<LogEvent> lostVoters = event -> event.is("NO_VOTERS") && !event.field(Field.EPOCH).equals(Optional.of("0"))
+            && process.ready().isEmpty() && process.last().millis() - event.last().millis() > MOMENT / 2;
+        return recent.stream().filter(campaigns.or(lostVoters))
             .filter(event -> recent.stream().filter(found -> found.is("FOUND_LEADER"))
                 .allMatch(found -> found.last().compareTo(event.last()) < 0)).toList();
     }

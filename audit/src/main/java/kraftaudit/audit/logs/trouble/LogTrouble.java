@@ -2,6 +2,7 @@ package kraftaudit.audit.logs.trouble;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,11 +130,25 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** @param absence says why a node is away at the end, if other sources show that */
     public static List<LogTrouble> of(TextLogs logs, Remedies remedies, Function<NodeLog, Optional<Absence>> absence) {
-        List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream()).toList();
+        List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream())
+            .flatMap(trouble -> goesOnElsewhere(trouble.node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
         return Stream.concat(logged.stream(), missing(logs, logged, absence))
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
+    }
+
+    /** Whether the same file goes on with the same node in another cluster, because somebody formatted it again. */
+    private static boolean goesOnElsewhere(NodeLog log, TextLogs logs) {
+        return log.nodeId().stream().boxed().flatMap(id -> logs.ofNode(id).stream())
+            .anyMatch(other -> other.last().compareTo(log.last()) > 0 && !Collections.disjoint(other.files(), log.files()));
+    }
+
+    private Optional<LogTrouble> asPast() {
+        if (kind == Kind.DOWN) {
+            return Optional.of(new LogTrouble(Kind.FAILED_EARLIER, node, endings, events, blame, ended, missing));
+        }
+        return lasts() ? Optional.empty() : Optional.of(this);
     }
 
     /** Lost messages stay lost, and only a start shows that a failed log directory works again. */
@@ -311,7 +326,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** Whether the node stands for election again and again. */
     public boolean isCampaign() {
-        return kind == Kind.BLOCKED && events.get(0).is("ELECTION");
+        return kind == Kind.BLOCKED && (events.get(0).is("ELECTION") || events.get(0).is("PRE_VOTE_FAILED"));
     }
 
     /** Whether a client could have written all the lines that show it. */

@@ -140,7 +140,7 @@ public final class Stories {
             return Tale.of(who + ": " + event(event));
         }
         if (event.reason().isPresent()) {
-            return Tale.of(who + ": " + cause(event), "Kafka's log entry says that " + LogWords.message(event));
+            return Tale.of(who + ": " + cause(event), "Kafka's own words for it: " + LogWords.message(event));
         }
         return Tale.of(who + ": " + LogWords.message(event))
             .then(LogWords.reason(event).map(exception -> "the exception was " + exception));
