@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kraftaudit.audit.watermarks.VoterAnswer;
@@ -20,6 +22,7 @@ import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSpan;
 import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +86,39 @@ class WatermarkSimulationTest {
         SimulatedCapture.eachWithResizing(835, 1,
             (capture, cluster) -> named.addAll(Watermarks.at(cluster, 26).get(0).assumptions(26)));
         assertEquals(List.of(Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS), named);
+    }
+
+    /** A copy ends before the fork, and has a checkpoint of the main branch that lies beyond the end of the lost one. */
+    @Test
+    void aCheckpointDoesNotContinueALostBranch() {
+        Map.of(173146, 4L, 210940, 14L).forEach((seed, end) ->
+            assertIsTrue(seed, cluster -> assertEquals(end, new Watermarks(cluster, cluster.branches().get(1)).end())));
+    }
+
+    /** Node 5 had got a list with only itself. After the capture it committed the record that voters 1, 2 and 3 had replaced. */
+    @Test
+    void aRecordIsNotLostWhileANodeWithOtherStaticVotersHoldsIt() {
+        assertIsTrue(226453, cluster -> {
+            assertEquals(Status.UNPROVEN, cluster.status(0, 1));
+            assertEquals(Status.LOST, cluster.status(1, 3));
+        });
+    }
+
+    /** The only proof is the name of a checkpoint that ends at 2 in epoch 4. The only log is of epoch 1. */
+    @Test
+    void aRowEndsWhereACheckpointWithoutALogExcludesItsRecords() {
+        assertIsTrue(273017, cluster -> assertEquals(List.of(1L), new Watermarks(cluster, cluster.branches().get(1))
+            .rows(OptionalLong.empty()).stream().map(VoterSpan::to).toList()));
+    }
+
+    private void assertIsTrue(long seed, Consumer<CaptureHistory> expected) {
+        counts.clear();
+        SimulatedCapture.eachWithResizing(seed, 1, (capture, cluster) -> {
+            check(capture, cluster, UnaryOperator.identity());
+            expected.accept(cluster);
+        });
+        assertEquals(1, counts.get("captures"));
+        assertEquals(List.of(), faults);
     }
 
     private void assertIsCaught(UnaryOperator<VoterAnswer> mistake) {

@@ -3,7 +3,10 @@ package kraftaudit.replay;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import kraftaudit.reader.capture.CheckpointId;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.HeldOffsets;
@@ -80,7 +83,7 @@ final class BranchBuilder {
             List<VoterSpan> spans = VoterSpans.of(half, branch, fork.orElse(-1), end(half, branch), false);
             if (fork.isEmpty() && !half.conflict()) {
                 for (Branch other : half.branches().subList(1, half.branches().size())) {
-                    spans = ProvenVoters.filledIn(spans, other, VoterSpans.of(half, other, -1, end(half, other), false));
+                    spans = ProvenVoters.filledIn(spans, other, VoterSpans.of(half, other, -1, endOfFiles(half, other), false));
                 }
             }
             branches.add(new Branch(branch.held(), branch.state(), branch.copies(), holders(half, branch, fork), fork,
@@ -106,10 +109,38 @@ final class BranchBuilder {
             .filter(OptionalLong::isPresent).findFirst().orElse(OptionalLong.of(branch.held().startOffset()));
     }
 
-    /** The highest high watermark of a branch: the end of its log, or of a checkpoint beyond it. */
+    /**
+     * The highest high watermark of a branch: the end of its log, or of a checkpoint that can continue it. A copy that ends
+     * before a fork is on both branches, but a checkpoint ahead of its log is not.
+     */
     static long end(CaptureHistory half, Branch branch) {
+        long held = branch.held().endOffset();
+        long end = checkpoints(half, branch).filter(id -> id.endOffset() > held && !continuesAnother(half, branch, id))
+            .mapToLong(CheckpointId::endOffset).max().orElse(held);
+        return end > held && isDeadEnd(half, branch) ? held : end;
+    }
+
+    /** The same with every checkpoint of its copies. What those say was committed, on whichever branch. */
+    private static long endOfFiles(CaptureHistory half, Branch branch) {
+        return checkpoints(half, branch).mapToLong(CheckpointId::endOffset).reduce(branch.held().endOffset(), Math::max);
+    }
+
+    private static Stream<CheckpointId> checkpoints(CaptureHistory half, Branch branch) {
         return half.copies().stream().filter(r -> branch.copies().contains(r.id().name()))
-            .flatMap(r -> r.checkpoints().stream()).filter(CheckpointFacts::usable).mapToLong(c -> c.id().endOffset())
-            .reduce(branch.held().endOffset(), Math::max);
+            .flatMap(r -> r.checkpoints().stream()).filter(CheckpointFacts::usable).map(CheckpointFacts::id);
+    }
+
+    /** Whether the leader of a checkpoint's epoch wrote to another branch after that had parted from this one. */
+    private static boolean continuesAnother(CaptureHistory half, Branch branch, CheckpointId id) {
+        return !branch.held().lastEpoch().equals(OptionalInt.of(id.epoch())) && half.branches().stream().map(Branch::held)
+            .anyMatch(other -> other.endOfEpoch(id.epoch(), id.endOffset() - 1)
+                > other.divergence(branch.held()).orElse(Long.MAX_VALUE));
+    }
+
+    /** Whether a branch beside the main one has a lost record, so that nothing was committed on top of it. */
+    private static boolean isDeadEnd(CaptureHistory half, Branch branch) {
+        return branch != half.branches().get(0) && branch.held().ranges().stream()
+            .anyMatch(range -> half.status(range.baseOffset(), range.epoch()) == Status.LOST
+                || half.status(range.endOffset() - 1, range.epoch()) == Status.LOST);
     }
 }

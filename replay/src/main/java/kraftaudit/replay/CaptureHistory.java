@@ -3,11 +3,13 @@ package kraftaudit.replay;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.HeldOffsets;
 
 /**
  * All copies of one cluster, replayed together.
@@ -115,10 +117,17 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
         return excluded ? Status.LOST : Status.UNPROVEN;
     }
 
-    /** Static voters with another list can commit a record without a single voter of the branch that excludes it. */
+    /**
+     * Static voters with another list can commit a record without a single voter of the branch that excludes it. That can be
+     * the list of another branch, or of a single node with the record, however long ago it took part in an election.
+     */
     private boolean isOfOtherQuorum(Branch excluding, long offset, int epoch) {
-        return branches.stream().filter(other -> other != excluding && other.held().epochAt(offset).equals(OptionalInt.of(epoch)))
-            .anyMatch(other -> other.staticVoters().mayMiss(excluding.staticVoters()));
+        Predicate<HeldOffsets> holds = held -> held.epochAt(offset).equals(OptionalInt.of(epoch));
+        StaticVoters voters = excluding.staticVoters();
+        return branches.stream().filter(other -> other != excluding && holds.test(other.held()))
+            .anyMatch(other -> other.staticVoters().mayMiss(voters))
+            || copies.stream().filter(copy -> holds.test(copy.held())).flatMap(copy -> Quorum.quorumState(copy).stream())
+                .anyMatch(state -> voters.mayMiss(state.currentVoters().stream().distinct().toList()));
     }
 
     /**

@@ -18,8 +18,12 @@ public record StaticVoters(List<Integer> ids, String source, boolean agree, Opti
 
     /** Whether a majority of these voters need not have a node in common with one of the others. */
     boolean mayMiss(StaticVoters other) {
-        return !agree || !other.agree || !ids.isEmpty() && !other.ids.isEmpty()
-            && !VoterSpans.fixedSet(ids).majoritiesOverlap(VoterSpans.fixedSet(other.ids));
+        return !agree || !other.agree || mayMiss(other.ids);
+    }
+
+    /** The same for a list of ids, as far as both are known. */
+    boolean mayMiss(List<Integer> others) {
+        return !ids.isEmpty() && !others.isEmpty() && !VoterSpans.fixedSet(ids).majoritiesOverlap(VoterSpans.fixedSet(others));
     }
 
     /**

@@ -148,7 +148,8 @@ public final class Watermarks {
         NavigableSet<Long> offsets = new TreeSet<>(List.of(firstVoters, cluster.provenEnd()));
         for (Branch any : cluster.branches()) {
             any.held().ranges().forEach(range -> offsets.addAll(List.of(range.baseOffset(), range.endOffset())));
-            any.proofs().forEach(proof -> offsets.add(proof.endOffset()));
+            // A proof excludes the records of older epochs from its own last offset on, even if no copy holds that one.
+            any.proofs().forEach(proof -> offsets.addAll(List.of(proof.endOffset() - 1, proof.endOffset())));
             any.forkOffset().ifPresent(offsets::add);
             offsets.addAll(any.contradictions());
         }
