@@ -27,9 +27,14 @@ k() {
   if [ -n "$namespace" ]; then kubectl --namespace "$namespace" "$@"; else kubectl "$@"; fi
 }
 
+# Its answer always goes into a variable first. Within a pipe, a test or a longer text, a failure would pass for an empty answer.
+get() {
+  k get "$@" || no 'kubectl failed. Run this again'
+}
+
 # field OBJECT TEMPLATE
 field() {
-  k get "$1" -o go-template="$2"
+  get "$1" -o go-template="$2"
 }
 
 expand() {
@@ -46,26 +51,38 @@ expand() {
 
 OWNER='{{range .metadata.ownerReferences}}{{.kind}}/{{.name}}{{end}}'
 
-# The mounts of the container that is called kafka, or else of the first: VOLUME, CLAIM, PATH and SUBPATH, with tabs between them.
-CONTAINER='{{$c := index .spec.containers 0}}{{range .spec.containers}}{{if eq .name "kafka"}}{{$c = .}}{{end}}{{end}}'
-MOUNTS=$CONTAINER'{{$all := .spec.volumes}}{{range $m := $c.volumeMounts}}{{range $all}}{{if eq .name $m.name}}
-{{- .name}}{{"\t"}}{{with .persistentVolumeClaim}}{{.claimName}}{{end}}{{"\t"}}{{$m.mountPath}}{{"\t"}}{{or $m.subPath ""}}
-{{end}}{{end}}{{end}}'
+# The container that is called kafka, or else the first, of a pod or of the pods of a StatefulSet.
+CONTAINER='{{$spec := .spec}}{{with .spec.template}}{{$spec = .spec}}{{end}}
+{{- $c := index $spec.containers 0}}{{range $spec.containers}}{{if eq .name "kafka"}}{{$c = .}}{{end}}{{end}}'
+# Its mounts: VOLUME, CLAIM, PATH and SUBPATH, with tabs between them. $pod has to be set.
+MOUNTS=$CONTAINER'{{range $m := $c.volumeMounts}}{{$claim := ""}}
+{{- range $spec.volumes}}{{if eq .name $m.name}}{{with .persistentVolumeClaim}}{{$claim = .claimName}}{{end}}{{end}}{{end}}
+{{- range $.spec.volumeClaimTemplates}}{{if eq .metadata.name $m.name}}{{$claim = print $m.name "-" $pod}}{{end}}{{end}}
+{{- $m.name}}{{"\t"}}{{$claim}}{{"\t"}}{{$m.mountPath}}{{"\t"}}{{or $m.subPath ""}}
+{{end}}'
 
-# Runs in Kafka's container, whose image may have no find. It gets the paths of all mounts.
+# Runs in Kafka's container, whose image may have no find. It gets the paths of all mounts. Only the settings of the running
+# Kafka show a log directory that is in none of them.
 LOG_DIRECTORIES='while IFS= read -r top; do
   for file in "$top"/meta.properties "$top"/*/meta.properties "$top"/*/*/meta.properties "$top"/*/*/*/meta.properties; do
     [ ! -f "$file" ] || echo "${file%/*}"
+    [ ! -f "$file" ] || [ ! -d "${file%/*}/__cluster_metadata-0" ] || echo "${file%/*}/__cluster_metadata-0"
   done
+done
+for process in /proc/[0-9]*; do
+  settings=$(tr "\\0" "\\n" 2>/dev/null <"$process/cmdline" | sed -n "/^kafka\\.Kafka\$/{n;p;}")
+  case $settings in "") continue ;; /*) ;; *) settings=$process/cwd/$settings ;; esac
+  named=$(sed -En "s/^ *(metadata\\.log\\.dir|log\\.dirs) *[=:]//p" "$settings")
+  grep -Eq "^ *log\\.dirs *[=:]" "$settings" || named=$named,$(sed -En "s/^ *log\\.dir *[=:]//p" "$settings")
+  echo "$named" | tr , "\\n" | sed -En "s|^ *(/.*[^[:space:]])[[:space:]]*\$|\\1|p"
 done'
 
-# data_claims POD CONTAINER MOUNTS prints the paths of the claims that hold log directories. Any other volume goes with the pod.
+# data_claims POD MOUNTS DIRECTORIES prints the paths of the claims that hold log directories. Any other volume goes with the pod.
 data_claims() {
-  directories=$(echo "$3" | cut -f 3 | k exec -i "$1" -c "$2" -- sh -c "$LOG_DIRECTORIES" 2>/dev/null) || directories=
-  directories=$(printf '%s\n' "$directories" "${DATA:-}" | tr , '\n' | grep .) ||
+  directories=$(printf '%s\n' "$3" "${DATA:-}" | tr , '\n' | grep .) ||
     no "no log directory was seen in $1, perhaps because its container does not run. Set DATA to log.dirs and metadata.log.dir"
   echo "$directories" | while IFS= read -r directory; do
-    claim=$(echo "$3" | DIRECTORY=${directory%/}/ awk -F '\t' '{ path = $3; sub("/*$", "/", path) }
+    claim=$(echo "$2" | DIRECTORY=${directory%/}/ awk -F '\t' '{ path = $3; sub("/*$", "/", path) }
       index(ENVIRON["DIRECTORY"], path) == 1 && length(path) > longest { longest = length(path); found = $2 == "" ? "" : $3 }
       END { print found }')
     [ -n "$claim" ] || no "$1 keeps $directory in no volume claim, so stopping the pod would destroy it. Copy it out first"
@@ -73,31 +90,66 @@ data_claims() {
   done
 }
 
-json() {
-  value=$(k get "pod/$1" -o jsonpath="{$2}")
-  echo "${value:-$3}"
+# note POD writes the manifest of the repair pod while the Kafka pod is still there to show what it needs.
+note() {
+  describe "$1" "pod/$1" .spec
+  seen=$(echo "$mounts" | cut -f 3 | k exec -i "$1" -c "$container" -- sh -c "$LOG_DIRECTORIES" 2>/dev/null) || seen=
+  claims=$(data_claims "$1" "$mounts" "$seen")
+  [ -n "${DATA:-}" ] || echo "$seen" | grep -q '/__cluster_metadata-0$' ||
+    no "no volume of $1 has a metadata log, so stopping the pod may destroy it. Set DATA to log.dirs and metadata.log.dir"
+  write_manifest "$1"
 }
 
-# Writes the manifest of the repair pod while the Kafka pod is still there to show what it needs.
-note() {
-  mounts=$(field "pod/$1" "$MOUNTS")
-  container=$(field "pod/$1" "$CONTAINER"'{{$c.name}}')
-  claims=$(data_claims "$1" "$container" "$mounts")
+# With OrderedReady, a StatefulSet creates no pod after one that is not ready. Their volumes are there, and laid out like the others.
+note_absent() {
+  set=StatefulSet/${1%-*}
+  exists "$set" || no "there is no pod $1, and no StatefulSet that would create it"
+  describe "$1" "$set" .spec.template.spec
+  for claim in $(echo "$mounts" | cut -f 2); do
+    exists "persistentvolumeclaim/$claim" || no "there is no pod $1 and no volume claim $claim, so leave that pod out"
+  done
+  seen=$(for paths in pods/*.paths; do [ "${paths%-*}" != "pods/${1%-*}" ] || cat "$paths"; done)
+  claims=$(data_claims "$1" "$mounts" "$seen")
+  write_manifest "$1"
+}
+
+# describe POD OBJECT PATH_OF_THE_POD_SPEC
+describe() {
+  object=$2 spec=$3
+  mounts=$(field "$object" "{{\$pod := \"$1\"}}$MOUNTS")
+  container=$(field "$object" "$CONTAINER"'{{$c.name}}')
+}
+
+# json PATH DEFAULT
+json() {
+  value=$(get "$object" -o jsonpath="{$spec.$1}") || exit 1
+  echo "${value:-$2}"
+}
+
+write_manifest() {
+  account=$(json serviceAccountName default)
+  pod_security=$(json securityContext '{}')
+  secrets=$(json imagePullSecrets '[]')
+  tolerations=$(json tolerations '[]')
+  selector=$(json nodeSelector '{}')
+  image=$(field "$object" "$CONTAINER"'{{$c.image}}')
+  security=$(json "containers[?(@.name==\"$container\")].securityContext" '{}')
+  resources=$(json "containers[?(@.name==\"$container\")].resources" '{}')
   echo "$claims" | awk '!seen[$0]++' >"pods/$1.paths"
   mounts=$(echo "$mounts" | awk -F '\t' '$2 != ""')
   cat >"pods/$1.unfinished" <<MANIFEST
 {"apiVersion": "v1", "kind": "Pod",
  "metadata": {"name": "$1-repair", "labels": {"app.kubernetes.io/name": "kraft-audit-repair"}},
  "spec": {"restartPolicy": "Never", "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 1,
-  "serviceAccountName": "$(json "$1" .spec.serviceAccountName default)",
-  "securityContext": $(json "$1" .spec.securityContext '{}'),
-  "imagePullSecrets": $(json "$1" .spec.imagePullSecrets '[]'),
-  "tolerations": $(json "$1" .spec.tolerations '[]'),
-  "nodeSelector": $(json "$1" .spec.nodeSelector '{}'),
-  "containers": [{"name": "repair", "image": "$(field "pod/$1" "$CONTAINER"'{{$c.image}}')",
+  "serviceAccountName": "$account",
+  "securityContext": $pod_security,
+  "imagePullSecrets": $secrets,
+  "tolerations": $tolerations,
+  "nodeSelector": $selector,
+  "containers": [{"name": "repair", "image": "$image",
    "command": ["sh", "-c", "while :; do sleep 3600; done"],
-   "securityContext": $(json "$1" ".spec.containers[?(@.name==\"$container\")].securityContext" '{}'),
-   "resources": $(json "$1" ".spec.containers[?(@.name==\"$container\")].resources" '{}'),
+   "securityContext": $security,
+   "resources": $resources,
    "volumeMounts": [$(echo "$mounts" | awk -F '\t' '{ printf "{\"name\": \"%s\", \"mountPath\": \"%s\", \"subPath\": \"%s\"}, ", $1, $3, $4 }')
     {"name": "kraft-audit", "mountPath": "/tmp"}]}],
   "volumes": [$(echo "$mounts" | awk -F '\t' '!seen[$1]++ { printf "{\"name\": \"%s\", \"persistentVolumeClaim\": {\"claimName\": \"%s\"}}, ", $1, $2 }')
@@ -111,15 +163,16 @@ MANIFEST
 
 # Kubernetes cannot stop one pod of a set, so every pod of it has to be named.
 must_be_whole() {
-  others=$(k get pods -o go-template="{{range .items}}{{.metadata.name}} $OWNER{{\"\\n\"}}{{end}}" |
-    awk -v set="$1" '$2 == set { print $1 }' | grep -vxF "$pods" | tr '\n' ' ')
+  owners=$(get pods -o go-template="{{range .items}}{{.metadata.name}} $OWNER{{\"\\n\"}}{{end}}")
+  others=$(echo "$owners" | awk -v set="$1" '$2 == set { print $1 }' | grep -vxF "$pods" | tr '\n' ' ')
   [ -z "$others" ] || no "$1 can only be stopped as a whole. Name these pods too, and collect all of them afterwards: $others"
 }
 
 must_keep_volumes() {
   case $1 in
     StatefulSet/*)
-      [ "$(k get "$1" -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy.whenScaled}')" != Delete ] ||
+      policy=$(get "$1" -o jsonpath='{.spec.persistentVolumeClaimRetentionPolicy.whenScaled}')
+      [ "$policy" != Delete ] ||
         no "$1 deletes its volumes when it is scaled down: set persistentVolumeClaimRetentionPolicy.whenScaled to Retain" ;;
     StrimziPodSet/*) ;;
     *) no "only the pods of a StatefulSet or a StrimziPodSet can be kept stopped" ;;
@@ -159,7 +212,7 @@ this again. No pod was stopped yet"
 
 # The Topic Operator runs on during a pause, and would take the repair's setting off the topics before their replicas are in sync.
 pause_topics() {
-  topics=$(k get kafkatopics.kafka.strimzi.io -l "strimzi.io/cluster=$1" -o go-template='{{range .items}}{{$paused := ""}}
+  topics=$(get kafkatopics.kafka.strimzi.io -l "strimzi.io/cluster=$1" -o go-template='{{range .items}}{{$paused := ""}}
 {{- with .metadata.annotations}}{{$paused = index . "strimzi.io/pause-reconciliation"}}{{end}}
 {{- if ne (print $paused) "true"}}{{.metadata.name}}{{"\n"}}{{end}}{{end}}')
   [ -n "$topics" ] || return 0
@@ -174,27 +227,34 @@ stop_operator() {
   [ "$replicas" -eq 0 ] || undo scale $deployment "--replicas=$replicas"
   kubectl scale $deployment --replicas=0
   selector=$(kubectl get $deployment -o go-template='{{range $key, $value := .spec.selector.matchLabels}}{{$key}}={{$value}},{{end}}')
-  for running in $(kubectl get --namespace "${OPERATOR%/*}" pods -l "${selector%,}" -o name); do
+  operators=$(kubectl get --namespace "${OPERATOR%/*}" pods -l "${selector%,}" -o name)
+  for running in $operators; do
     kubectl delete --ignore-not-found --namespace "${OPERATOR%/*}" "$running"
   done
 }
 
 exists() {
-  found=$(k get --ignore-not-found -o name "$1") || no 'kubectl failed'
+  found=$(get --ignore-not-found -o name "$1") || exit 1
   [ -n "$found" ]
 }
 
 stop() {
   mkdir -p pods
-  sets=
+  absent=
   for pod in $pods; do
     if exists "pod/$pod"; then
       [ -e "pods/$pod.json" ] || note "$pod"
-      sets="$sets $(field "pod/$pod" "$OWNER" | grep . || echo "Pod/$pod")"
+      owner=$(field "pod/$pod" "$OWNER")
+      echo "${owner:-Pod/$pod}" >"pods/$pod.set"
+    elif [ ! -e "pods/$pod.json" ]; then
+      absent="$absent $pod"
     fi
-    [ -e "pods/$pod.json" ] || no "there is no pod $pod. Its manifest is needed, so it has to exist when you first run this"
   done
-  sets=$(echo "$sets" | tr ' ' '\n' | sort -u)
+  for pod in $absent; do
+    echo "StatefulSet/${pod%-*}" >"pods/$pod.set"
+    note_absent "$pod"
+  done
+  sets=$(for pod in $pods; do [ ! -e "pods/$pod.set" ] || cat "pods/$pod.set"; done | sort -u)
   for set in $sets; do must_keep_volumes "$set"; must_be_whole "$set"; done
   [ -z "${OPERATOR:-}" ] || stop_operator
   for set in $sets; do

@@ -1,0 +1,21 @@
+#!/bin/bash
+# A stand-in for kubectl that talks to nothing. PODS exist until they are deleted, and SET manages them. Call number FAIL fails.
+# Commands in a pod run here, where the volumes are the folders claim and scratch, and /proc is the folder proc.
+printf '%s\n' "${*//$'\n'/ }" >>calls
+[ "$(wc -l <calls)" -ne "${FAIL:-0}" ] || { echo 'Error from server: request timed out' >&2; exit 1; }
+case "$*" in
+  exec*) set -- "${@//\/proc\//$PWD/proc/}"; exec sh -c "${*: -1}" ;;
+  *'-o name pod/'*) pod=${*: -1}; [ -e deleted ] || [[ " $PODS " != *" ${pod#pod/} "* ]] || echo "$pod" ;;
+  *'-o name persistentvolumeclaim/'*) [[ ${*: -1} != *-k-[0-2] ]] || echo "${*: -1}" ;;
+  *'-o name'*) echo "${*: -1}" ;;
+  *volumeMounts*) [[ $* =~ pod\ :=\ \"([^\"]*) ]]
+    printf 'data\tdata-%s\t%s/claim\t\nscratch\t\t%s/scratch\t\n' "${BASH_REMATCH[1]}" "$PWD" "$PWD" ;;
+  *'$c.name'* | *'$c.image'* | *'.metadata.labels'*) echo kafka ;;
+  *whenScaled*) echo "${WHEN_SCALED:-Retain}" ;;
+  *spec.replicas*) echo 3 ;;
+  'get kafkatopics'*) echo orders ;;
+  'get pods -o'*) for pod in $PODS; do echo "$pod $SET"; done ;;
+  'get pod/'*ownerReferences*) echo "$SET" ;;
+  delete*' pod '*) : >deleted ;;
+esac
+exit 0
