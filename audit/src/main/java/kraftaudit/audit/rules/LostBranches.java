@@ -19,12 +19,15 @@ import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.quote.Quote;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.crash.ClusterAtEnd.Trace;
+import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.health.Incident;
 
 /** Assessments for findings about branches that the quorum lost, or that split from it. */
@@ -42,6 +45,12 @@ final class LostBranches {
     static List<Assessment> diverged(Analysis analysis, Branch branch) {
         if (forksWithinEpoch(analysis, branch)) {
             return List.of(ledTwice(analysis, branch));
+        }
+        boolean isOnlyRepair = analysis.cluster().series().current().stream()
+            .anyMatch(copy -> branch.holders().contains(copy.id().name()) && RepairBatch.isOvertaken(analysis.cluster(), copy)
+                && Traces.startOfRepairs(copy) <= branch.forkOffset().orElseThrow());
+        if (isOnlyRepair) {
+            return List.of(Assessment.of(Urgency.OVER, Trace.OVERTAKEN, "").as(Assessment.Role.DETAIL));
         }
         return incident(analysis, branch, Incident.Type.LOST_CHANGES).map(lost -> {
             // A lost change of the voters has a diagnosis of its own, which a count of one would only repeat.

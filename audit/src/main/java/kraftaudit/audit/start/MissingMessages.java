@@ -69,6 +69,14 @@ final class MissingMessages {
             : Map.of();
     }
 
+    /** Whether committed offsets are on none of the examined replicas of a partition that has others too. */
+    static boolean isUndecided(Analysis analysis) {
+        return analysis.replicas().areExamined() && Nodes.model(analysis).cluster().partitions().stream()
+            .filter(partition -> logs(partition).count() < partition.replicas().size())
+            .anyMatch(partition -> logs(partition).mapToLong(ReplicaLog::highWatermark).max().orElse(0)
+                > logs(partition).mapToLong(ReplicaLog::end).max().orElse(0));
+    }
+
     static List<Problem> of(Analysis analysis) {
         if (!analysis.replicas().areExamined()) {
             return List.of();

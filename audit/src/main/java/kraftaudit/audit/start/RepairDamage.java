@@ -3,6 +3,7 @@ package kraftaudit.audit.start;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
@@ -125,7 +126,10 @@ final class RepairDamage {
                 + "where these logs had diverged.")
             .because("A controller with such records halts, and a broker misses topics or other changes.")
             .needs(Action.of(Type.STOP, spliced, "Stop Kafka if it is running."))
-            .needs(forgetful.stream().map(this::cure).toList()).needs(Action.REFETCH.on(spliced));
+            .needs(forgetful.stream().map(this::cure).toList())
+            // Without its metadata log, a broker's files no longer show that it is down.
+            .needs(Action.REFETCH.on(spliced).tool("plan", "--stopped=" + spliced.stream().map(String::valueOf)
+                .collect(Collectors.joining(","))));
         return new Problem(CrashChecks.RULE, Effect.BROKEN, -1, Where.nowhere(), what, List.of(), Optional.of(assessment));
     }
 }

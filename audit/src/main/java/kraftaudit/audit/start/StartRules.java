@@ -108,8 +108,11 @@ public final class StartRules {
                 start.words(problem), assess(analysis, start, problem)));
             verdict.examined(examined.applyAsLong(analysis));
             verdict.otherwise(otherwise);
-            if (id.equals("N06") && analysis.replicas().areExamined() && analysis.unplanned().stream()
-                .flatMap(incident -> incident.of(Episode.Type.UNCLEAN_ELECTION).stream())
+            if (id.equals(LostMessages.RULE) && MissingMessages.isUndecided(analysis)) {
+                verdict.undecided("whether a replica that was not examined has the committed messages that the others lack");
+            }
+            if (Set.of(CrashChecks.RULE, LostMessages.RULE).contains(id) && analysis.replicas().areExamined()
+                && analysis.unplanned().stream().flatMap(incident -> incident.of(Episode.Type.UNCLEAN_ELECTION).stream())
                 .anyMatch(election -> analysis.replicas().loss(election).atMost().isEmpty())) {
                 verdict.undecided("what an unclean election cost, as no copy has the former leader's segments as they were");
             }

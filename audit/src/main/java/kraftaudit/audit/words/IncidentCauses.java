@@ -92,8 +92,9 @@ record IncidentCauses(Incident incident, Naming naming) {
             listed.add("and " + (first.amount() - named.size()) + " more");
         }
         String which = named.isEmpty() ? "" : " (" + String.join("; ", listed) + ")";
-        return (first.node() < 0 ? "a leader" : naming.of("controller", List.of(first.node()))) + " wrote "
-            + Names.count(first.amount(), "change") + " that" + Names.verb(first.amount(), "was", "were")
+        // The records of a repair have no leader.
+        String source = first.node() < 0 ? "a metadata log got " : naming.of("controller", List.of(first.node())) + " wrote ";
+        return source + Names.count(first.amount(), "change") + " that" + Names.verb(first.amount(), "was", "were")
             + " never committed" + which;
     }
 

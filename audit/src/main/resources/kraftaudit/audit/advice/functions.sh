@@ -170,7 +170,8 @@ all_verified() {
     case $last in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
   done | sed 's/node//' | sort -nu)
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
-  echo 'The repair is complete. Go on with the remaining steps of the plan, in order.'
+  echo 'The repair is complete according to these receipts. They show the disks as they were then; this step has read no disk.'
+  echo 'If Kafka has run on a node since, the plan is spent: repeat the audit. Otherwise go on with the remaining steps, in order.'
 }
 
 # id_ranges 1 2 3 7 prints "1 to 3, 7".

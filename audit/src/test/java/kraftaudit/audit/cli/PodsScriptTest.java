@@ -83,7 +83,8 @@ class PodsScriptTest {
     void aLogDirectoryOutsideEveryMountIsNoticed(String setting) throws Exception {
         Path process = Files.createDirectories(folder.resolve("proc/7/cwd")).getParent();
         Files.writeString(process.resolve("cmdline"), "java\0kafka.Kafka\0server.properties\0");
-        Files.writeString(process.resolve("cwd/server.properties"), setting.replace("CLAIM", folder.toRealPath() + "/claim/data"));
+        Files.writeString(process.resolve("cwd/server.properties"),
+            setting.replace("CLAIM", folder.toRealPath() + "/claim/data"));
         refuses("", "k-0", "keeps /elsewhere in no volume claim");
     }
 

@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real clusters on which the repair of an earlier release went wrong. */
 class EarlierRepairTest {
@@ -47,6 +50,39 @@ class EarlierRepairTest {
         assertEquals(List.of(new Step.RestoreEpochs(8), new Step.RestoreEpochs(9)), planned.effects(Step.RestoreEpochs.class));
         assertEquals(List.of(3, 7), planned.nodes(Type.REFETCH_METADATA));
         assertEquals(List.of(), planned.nodes(Type.START));
+        assertTrue(planned.triage().plan().stream().filter(step -> step.action().equals(Type.REFETCH_METADATA.name()))
+            .flatMap(step -> step.commands().stream()).anyMatch(command -> command.endsWith("--stopped=3,7")));
+    }
+
+    @Test
+    void anOvertakenRepairIsOneDiagnosis() throws Exception {
+        Planned planned = Planned.stopped(Planned.unpack("loss-before-unclean-election", folder).resolve("copies"));
+        assertEquals(List.of(Urgency.ACT_NOW), planned.triage().diagnoses().stream()
+            .filter(diagnosis -> diagnosis.findings().stream().anyMatch(finding -> finding.ruleId().equals("R02")))
+            .map(Diagnosis::urgency).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java.lang.NumberFormatException: For input string: \"0-REPAIR-IN-PROGRESS\"",
+        "org.apache.kafka.common.KafkaException: Found directory /data/REPAIR-IN-PROGRESS.x5f, 'REPAIR-IN-PROGRESS.x5f' is not "
+            + "in the form of topic-partition"})
+    void aStartThatTheBlockRefusedIsKnown(String exception) throws Exception {
+        Path log = Files.writeString(folder.resolve("server.log"), "[2026-12-29 07:37:34,880] ERROR Exiting Kafka due to fatal "
+            + "exception during startup. (kafka.Kafka$)\n" + exception + "\n");
+        PrintWriter nowhere = new PrintWriter(new StringWriter());
+        StringWriter said = new StringWriter();
+        CommandLineTool.run(new String[] {"logs", "--format=json", log.toString()}, new PrintWriter(said), nowhere);
+        assertTrue(said.toString().contains("BLOCKED_BY_REPAIR"), said::toString);
+    }
+
+    /** Without the former leader, no file shows what the election cost. */
+    @Test
+    void nobodyVouchesForMessagesThatAnUncleanElectionMayHaveCost() throws Exception {
+        Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");
+        Files.move(copies.resolve("node2"), folder.resolve("node2"));
+        StringWriter said = new StringWriter();
+        CommandLineTool.run(new String[] {"audit", "--details", copies.toString()}, new PrintWriter(said), new PrintWriter(said));
+        assertTrue(Pattern.compile("(?i)N12 +undecided").matcher(said.toString()).find(), said::toString);
     }
 
     /** Broker 1 fetched the whole log, so Kafka itself wrote its file of epochs. */
