@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
@@ -87,12 +88,17 @@ final class Legend extends FlowPane {
             looks.remove(Look.PENDING);
         }
         getChildren().clear();
-        sets().forEach(set -> add(Icons.sign(Look.VOTERS, palette, set), set.label().replaceFirst("}.*", "}")));
+        sets().forEach(set -> add(Icons.sign(Look.VOTERS, palette, set), ids(set)));
         incidents.stream().map(Overlay::look).distinct().sorted()
             .forEach(look -> add(Icons.band(look, palette),
                 look == Look.LEADERLESS ? "incident with outage or loss" : "incident"));
         STRONG.keySet().stream().filter(looks::contains).forEach(look -> add(Icons.sign(look, palette), STRONG.get(look)));
         looks.stream().filter(SILENT::contains).forEach(look -> add(Icons.sign(look, palette), TimelineSvg.words(look)));
+    }
+
+    private static String ids(Item set) {
+        List<Integer> ids = set.fact() instanceof Fact.Voters voters ? voters.ids() : List.of();
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** The latest sets of voters, if there are several. Their bars can be too narrow for a label. */

@@ -124,7 +124,7 @@ public final class NodeTable {
         }
         boolean allShown = voters.stream().noneMatch(voter -> voter.vote() == NodeEnd.Vote.NOT_SHOWN
             || voter.vote() == NodeEnd.Vote.NO_LEADER);
-        return Optional.of("can lose " + (allShown ? "" : "at most ") + end.spareVoters() + (hasLostAny ? " more" : "")
-            + " of its " + voters.size() + " voters");
+        String spare = hasLostAny ? end.spareVoters() + " more" : Integer.toString(end.spareVoters());
+        return Optional.of((allShown ? "can lose " : "can lose at most ") + spare + " of its " + voters.size() + " voters");
     }
 }

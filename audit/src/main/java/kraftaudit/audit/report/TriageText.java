@@ -86,9 +86,8 @@ public final class TriageText {
     }
 
     private static void labelled(Page page, String label, List<String> paragraphs) {
-        for (int i = 0; i < paragraphs.size(); i++) {
-            page.line(i == 0 ? 2 : WHY, WHY, (i == 0 ? label : "") + paragraphs.get(i));
-        }
+        paragraphs.stream().limit(1).forEach(first -> page.line(2, WHY, label + first));
+        paragraphs.stream().skip(1).forEach(next -> page.line(WHY, WHY, next));
     }
 
     private static void plan(Page page, Triage triage, String paths) {
