@@ -25,6 +25,7 @@ import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.catalogue.Catalogue;
 import kraftaudit.replay.catalogue.Listing;
@@ -111,8 +112,8 @@ final class LoggedTrouble {
 
     private void report(LogTrouble trouble, Verdict verdict) {
         boolean outdated = LogTrouble.isOutdated(input.cluster(), trouble.node());
-        if (trouble.isCampaign() && (nodes.quorum().hasLongCampaign() || nodes.quorum().electionsFail())) {
-            // The quorum-state files show the same, and E13 knows more about it.
+        if (trouble.isCampaign() && (nodes.quorum().hasLongCampaign() || QuorumEnd.of(input.analysis()).isLeaderless())) {
+            // The log directories show the same, and E13 knows more about it.
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }

@@ -229,7 +229,7 @@ final class MissingMessages {
     private Assessment withCause(Assessment loss) {
         List<NodeHistory> damaged = loss.nodes().stream().map(Histories.of(analysis)::node).filter(node -> node.disk().isShown())
             .toList();
-        return loss.blaming(Blame.first(damaged.stream().map(NodeHistory::blame).toList())).because(damaged.stream().limit(1)
+        return loss.blaming(Blame.first(damaged.stream().map(NodeHistory::blame).toList())).noting(damaged.stream().limit(1)
             .flatMap(node -> AbsenceWords.disk(node, Nodes.of(analysis)::name).stream()).toList());
     }
 

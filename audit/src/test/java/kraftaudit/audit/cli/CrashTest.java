@@ -113,7 +113,7 @@ class CrashTest {
     @Test
     void afterAnOrderlyShutdownTheNodesJustStart() {
         String said = Ran.run("audit", Captures.folder("orderly-end").toString()).flat();
-        assertTrue(said.contains("What to do 1. Start nodes 1, 2 and 3, in any order. 2. Separately, find out"), said);
+        assertTrue(said.contains("What to do 1. Start nodes 1, 2 and 3, in any order. 2. On nodes 1, 2 and 3: Find out"), said);
     }
 
     private static void assertInOrder(String text, String... parts) {

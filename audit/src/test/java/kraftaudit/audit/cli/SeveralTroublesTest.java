@@ -4,7 +4,6 @@ import static kraftaudit.audit.cli.CausesTest.assertHas;
 import static kraftaudit.audit.cli.CausesTest.audit;
 import static kraftaudit.audit.cli.CausesTest.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
@@ -34,7 +33,8 @@ class SeveralTroublesTest {
     void anEmergencyPutsOffTheSearchForEarlierKills() throws Exception {
         String plan = audit("src/test/crashes/restarted-before-the-copy.tar.xz").get("plan").toString();
         assertHas(plan, "On node 2: Save the messages");
-        assertFalse(plan.contains("FOLLOW_UP"), plan);
+        assertEquals(1, plan.split("FOLLOW_UP").length - 1, plan);
+        assertHas(plan, "find-hanging");
     }
 
     @Test

@@ -58,12 +58,22 @@ final class Blockers {
 
     /** Many elections in a row, or the loss of all voters, after which the node has found no leader. */
     private static List<LogEvent> withoutLeader(KafkaProcess process, List<LogEvent> recent) {
-        Predicate<LogEvent> campaigns = event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN
-            || event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES;
+        Predicate<LogEvent> campaigns = event -> event.is("ELECTION") && event.count() >= LONG_CAMPAIGN;
         // A new node of a dynamic quorum has no voters either, but it is in epoch 0.
         Predicate<LogEvent> lostVoters = event -> event.is("NO_VOTERS") && !event.field(Field.EPOCH).equals(Optional.of("0"))
             && process.ready().isEmpty() && process.last().millis() - event.last().millis() > MOMENT / 2;
-        return recent.stream().filter(campaigns.or(lostVoters))
+        return beforeAnyLeader(recent, campaigns.or(lostVoters));
+    }
+
+    /** The pre-votes that a running process has lost, if it has found no leader since. Any outage of a majority causes them. */
+    static List<LogEvent> failedPreVotes(NodeLog node) {
+        return node.current().filter(process -> process.ending().isEmpty()).map(process -> beforeAnyLeader(node.events(),
+            event -> event.is("PRE_VOTE_FAILED") && event.count() >= FAILED_PRE_VOTES
+                && process.last().millis() - event.last().millis() <= RECENT)).orElse(List.of());
+    }
+
+    private static List<LogEvent> beforeAnyLeader(List<LogEvent> recent, Predicate<LogEvent> wanted) {
+        return recent.stream().filter(wanted)
             .filter(event -> recent.stream().filter(found -> found.is("FOUND_LEADER"))
                 .allMatch(found -> found.last().compareTo(event.last()) < 0)).toList();
     }

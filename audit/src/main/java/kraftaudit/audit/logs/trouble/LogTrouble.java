@@ -132,7 +132,15 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     public static List<LogTrouble> of(TextLogs logs, Remedies remedies, Function<NodeLog, Optional<Absence>> absence) {
         List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream())
             .flatMap(trouble -> goesOnElsewhere(trouble.node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
-        return Stream.concat(logged.stream(), missing(logs, logged, absence))
+        List<LogTrouble> all = new ArrayList<>(logged);
+        missing(logs, logged, absence).forEach(all::add);
+        if (all.stream().noneMatch(LogTrouble::lasts)) {
+            for (NodeLog node : logs.nodes()) {
+                byKind(Blockers.failedPreVotes(node))
+                    .forEach(same -> all.add(new LogTrouble(Kind.BLOCKED, node, List.of(), same)));
+            }
+        }
+        return all.stream()
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
