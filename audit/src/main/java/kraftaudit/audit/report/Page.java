@@ -139,8 +139,13 @@ public final class Page {
     private void append(StringBuilder head, String cell, int last, int from) {
         List<String> lines = wrap(cell, style.width() - from, style.width() - from);
         if (from != last) {
-            wrap(head.toString().strip(), style.width() - from + 4, style.width() - from)
-                .forEach(l -> text.append(" ".repeat(from - 4)).append(l).append('\n'));
+            String aligned = head.toString().stripTrailing();
+            if (columns(aligned) <= style.width() && !aligned.isEmpty()) {
+                text.append(aligned).append('\n');
+            } else {
+                wrap(aligned.strip(), style.width() - from + 4, style.width() - from)
+                    .forEach(l -> text.append(" ".repeat(from - 4)).append(l).append('\n'));
+            }
             lines.stream().filter(l -> !l.isEmpty()).forEach(l -> text.append(" ".repeat(from)).append(l).append('\n'));
             return;
         }
