@@ -66,10 +66,10 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         if (recovers(actions)) {
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
         }
+        boolean startsOne = Stream.concat(started(nodes, wanted), repair.controllers().stream())
+            .anyMatch(cluster.down()::contains);
         // A dead broker that nobody has fenced shows that the quorum did not outlive it.
-        boolean quorumMayReturn = Stream.concat(steps.stream().filter(Step.Start.class::isInstance).map(Step::node),
-            repair.controllers().stream()).filter(cluster.down()::contains)
-            .anyMatch(id -> cluster.voters().contains(id) || cluster.nodes().get(id).unfenced());
+        boolean quorumMayReturn = startsOne || cluster.down().stream().anyMatch(id -> cluster.nodes().get(id).unfenced());
         List<Integer> toConfirm = quorumMayReturn && repair.hold().isEmpty() && !recovering ? nodes.unconfirmed() : List.of();
         if (!toConfirm.isEmpty()) {
             actions.add(confirm(nodes, toConfirm));
@@ -77,7 +77,13 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         return new Repairs(actions, repair, toConfirm);
     }
 
-    /** The start of a voter can bring the quorum back, and with it the election of a broker that has lost messages. */
+    /** Without the nodes that are already starting, for which the plan only waits. */
+    private static Stream<Integer> started(Nodes nodes, List<Action> actions) {
+        return Planner.ordered(nodes, actions).stream().filter(action -> action.type() != Type.WAIT)
+            .flatMap(action -> action.effects().stream()).filter(Step.Start.class::isInstance).map(Step::node);
+    }
+
+    /** The quorum can return, by a start or by itself, and then elect a broker that has lost messages. */
     private static Action confirm(Nodes nodes, List<Integer> brokers) {
         String check = nodes.quorum().hasNoLeader() ? "Check that " : "If the quorum has no leader, check that ";
         return Action.of(Type.CHECK, check + nodes.name(brokers) + Names.verb(brokers.size(), "has", "have") + " kept running. "

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Everything that decides what a restart does to the messages of a cluster.
@@ -140,9 +139,12 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
      * best log before anything can be said about a start.
      */
     public boolean isUnsettled() {
-        boolean forgetfulMajority = !voters.isEmpty() && !partitions.isEmpty()
-            && isMajority(Stream.concat(stoppedWith(MetadataLog.UNFIT).stream(), stoppedWith(MetadataLog.OLDER).stream())
-                .toList());
+        // A voter that runs without a quorum helps to form the next one, and can have come back with an empty disk.
+        boolean quorumRuns = isMajority(running());
+        List<Integer> forgetful = nodes.values().stream().filter(node -> !node.isRunning() || !quorumRuns)
+            .filter(node -> node.metadataLog() == MetadataLog.UNFIT || node.metadataLog() == MetadataLog.OLDER)
+            .map(Node::id).toList();
+        boolean forgetfulMajority = !voters.isEmpty() && !partitions.isEmpty() && isMajority(forgetful);
         return !stoppedWith(MetadataLog.LACKS_DECISIONS).isEmpty() || forgetfulMajority;
     }
 

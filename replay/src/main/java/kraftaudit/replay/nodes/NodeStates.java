@@ -56,7 +56,8 @@ public final class NodeStates {
                 all.put(node.id(), Liveness.ENDS_WITH_CRASH);
             }
         }
-        boolean quorumIsDown = 2 * voters.stream().filter(id -> liveness(id).mayBeDown()).count() > voters.size();
+        boolean quorumIsDown = voters.stream().anyMatch(id -> liveness(id).mayBeDown())
+            && 2 * voters.stream().filter(this::wasAwayAtEnd).count() > voters.size();
         for (NodeSigns node : nodes) {
             boolean waits = !all.get(node.id()).mayBeDown() && (quorumIsDown || hasNoQuorum(node));
             boolean endsWithCrash = crashAtEnd && endsWithLog(node);
@@ -110,13 +111,23 @@ public final class NodeStates {
 
     /**
      * The brokers that only count as running because nothing shows otherwise. Without a quorum, nobody fences a broker that has
-     * crashed, and one that has come back looks as if it had never been away. Empty if {@code collect} saw the quorum at work.
+     * crashed, and one that has come back looks as if it had never been away. Empty if {@code collect} or the user saw the
+     * quorum at work.
      */
     public List<Integer> unconfirmed() {
-        long working = nodes.stream()
-            .filter(node -> voters.contains(node.id()) && node.has(Sign.SEEN_RUNNING) && !hasNoQuorum(node)).count();
+        long working = voters.stream().filter(this::wasSeenAtWork).count();
         return 2 * working > voters.size() ? List.of() : brokers.keySet().stream().filter(id -> !liveness(id).mayBeDown())
             .filter(id -> signs(id).filter(node -> node.has(Sign.SAME_PROCESS)).isEmpty()).sorted().toList();
+    }
+
+    private boolean wasSeenAtWork(int id) {
+        boolean seen = saidRunning && !wasAwayAtEnd(id) || signs(id).filter(node -> node.has(Sign.SEEN_RUNNING)).isPresent();
+        return seen && signs(id).filter(this::hasNoQuorum).isEmpty();
+    }
+
+    /** A node that has started since the metadata log ended can be back, but nothing shows that it has found a quorum. */
+    private boolean wasAwayAtEnd(int id) {
+        return liveness(id).mayBeDown() || signs(id).filter(node -> node.lastStart() > endTime).isPresent();
     }
 
     /** With the quorum gone, nobody would have fenced a broker that died with it. */
