@@ -66,8 +66,8 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         if (recovers(actions)) {
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
         }
-        boolean startsOne = Stream.concat(started(nodes, wanted), repair.controllers().stream())
-            .anyMatch(cluster.down()::contains);
+        boolean startsOne = Stream.concat(steps.stream().filter(Step.Start.class::isInstance).map(Step::node),
+            repair.controllers().stream()).anyMatch(cluster.down()::contains);
         // A dead broker that nobody has fenced shows that the quorum did not outlive it.
         boolean quorumMayReturn = startsOne || cluster.down().stream().anyMatch(id -> cluster.nodes().get(id).unfenced());
         List<Integer> toConfirm = quorumMayReturn && repair.hold().isEmpty() && !recovering ? nodes.unconfirmed() : List.of();
@@ -75,12 +75,6 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             actions.add(confirm(nodes, toConfirm));
         }
         return new Repairs(actions, repair, toConfirm);
-    }
-
-    /** Without the nodes that are already starting, for which the plan only waits. */
-    private static Stream<Integer> started(Nodes nodes, List<Action> actions) {
-        return Planner.ordered(nodes, actions).stream().filter(action -> action.type() != Type.WAIT)
-            .flatMap(action -> action.effects().stream()).filter(Step.Start.class::isInstance).map(Step::node);
     }
 
     /** The quorum can return, by a start or by itself, and then elect a broker that has lost messages. */
