@@ -28,7 +28,8 @@ class NewTroubleTest {
     private static final String STEP = "Carry its disk upstairs.";
     private static final Rule FLOOD = new Rule("H99", "No rack is flooded", Severity.IRREGULAR, Set.of(), List.of(),
         (Check.OnCluster) (input, verdict) -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", "a rack is flooded",
-            List.of(Assessment.of(Urgency.ACT_NOW, "flood", SUMMARY).needs(Action.of(Action.Type.HOLD, List.of(3), STEP)))));
+            List.of(Assessment.of(Urgency.ACT_NOW, NewTroubleTest.class, SUMMARY)
+                .needs(Action.of(Action.Type.HOLD, List.of(3), STEP)))));
 
     @Test
     void anUrgentRuleLeadsTheOutputsWithItsStep() throws NothingFound {

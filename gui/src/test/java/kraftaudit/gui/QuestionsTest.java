@@ -73,7 +73,7 @@ class QuestionsTest {
     private static final String FLOODED = "The rack of controller 3 is flooded.";
     private static final Rule FLOOD = new Rule("H99", "No rack is flooded", Severity.IRREGULAR, Set.of(), List.of(),
         (Check.OnCluster) (input, verdict) -> verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", "a rack is flooded",
-            List.of(Assessment.of(Urgency.ACT_NOW, "flood", FLOODED)
+            List.of(Assessment.of(Urgency.ACT_NOW, QuestionsTest.class, FLOODED)
                 .needs(Action.of(Action.Type.HOLD, List.of(3), "Carry its disk upstairs.")))));
 
     @TempDir

@@ -9,9 +9,9 @@ import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Blame;
 
 /**
- * What a rule knows about a finding beyond its message. Assessments with equal root causes become one diagnosis.
+ * What a rule knows about a finding beyond its message.
  *
- * @param rootCause  any value with a meaningful {@code equals}, such as the incident
+ * @param rootCauses at least one. Several show that what other rules report apart is one event
  * @param summary    one or two whole sentences that stand on their own; if it is empty, the message of the finding is used
  * @param why        further sentences: the cause, and how we know
  * @param time       when it began, in milliseconds since 1970
@@ -20,10 +20,11 @@ import kraftaudit.replay.nodes.Blame;
  * @param blame      the kind of its cause; if it is empty, the rule's page or the incident decides
  * @param gist       the cause alone, for the first screen; if it is empty, the first sentences of {@code why} serve
  */
-public record Assessment(Urgency urgency, Object rootCause, Role role, String summary, List<String> why, OptionalLong time,
-                         List<Integer> nodes, List<String> partitions, List<String> evidence, List<Action> actions,
-                         Optional<Blame> blame, Optional<List<String>> gist) {
+public record Assessment(Urgency urgency, List<RootCause> rootCauses, Role role, String summary, List<String> why,
+                         OptionalLong time, List<Integer> nodes, List<String> partitions, List<String> evidence,
+                         List<Action> actions, Optional<Blame> blame, Optional<List<String>> gist) {
     public Assessment {
+        rootCauses = List.copyOf(rootCauses);
         why = List.copyOf(why);
         nodes = List.copyOf(nodes);
         partitions = List.copyOf(partitions);
@@ -43,63 +44,64 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
         DETAIL
     }
 
-    public static Assessment of(Urgency urgency, Object rootCause, String summary) {
-        return new Assessment(urgency, rootCause, Role.PLAIN, summary, List.of(), OptionalLong.empty(), List.of(), List.of(),
+    public static Assessment of(Urgency urgency, RootCause rootCause, String summary) {
+        return of(urgency, List.of(rootCause), summary);
+    }
+
+    /** For all that one class reports. */
+    public static Assessment of(Urgency urgency, Class<?> reporter, String summary) {
+        return of(urgency, RootCause.own(reporter), summary);
+    }
+
+    public static Assessment of(Urgency urgency, List<RootCause> rootCauses, String summary) {
+        return new Assessment(urgency, rootCauses, Role.PLAIN, summary, List.of(), OptionalLong.empty(), List.of(), List.of(),
             List.of(), List.of(), Optional.empty(), Optional.empty());
     }
 
-    /** The root cause of something that only the operator can tell. The headline asks it. */
-    public enum Question { RUNNING_OR_CRASHED }
-
-    /** A root cause of its own that belongs to an incident. */
-    public record PartOf(Incident incident, Object part) {
+    /** The first of its root causes. */
+    public RootCause rootCause() {
+        return rootCauses.get(0);
     }
 
-    /** A root cause that shows several others to be one event. Their diagnoses become one. */
-    public record Joined(List<Object> rootCauses) {
-        public Joined {
-            rootCauses = List.copyOf(rootCauses);
-        }
-    }
-
-    /** Its root cause, or those that it joins. */
-    public List<Object> rootCauses() {
-        return rootCause instanceof Joined joined ? joined.rootCauses() : List.of(rootCause);
-    }
-
-    /** The incident that is its root cause, or that its root cause is part of. */
+    /** The incident that is one of its root causes, or whose loss is. */
     public Optional<Incident> incident() {
-        return rootCauses().stream().map(root -> root instanceof PartOf partOf ? partOf.incident() : root)
-            .filter(Incident.class::isInstance).map(Incident.class::cast).findFirst();
+        for (RootCause root : rootCauses) {
+            if (root instanceof RootCause.OfIncident whole) {
+                return Optional.of(whole.incident());
+            } else if (root instanceof RootCause.LossIn loss) {
+                return Optional.of(loss.incident());
+            }
+        }
+        return Optional.empty();
     }
 
     public Assessment as(Role other) {
-        return new Assessment(urgency, rootCause, other, summary, why, time, nodes, partitions, evidence, actions, blame, gist);
+        return new Assessment(urgency, rootCauses, other, summary, why, time, nodes, partitions, evidence, actions, blame, gist);
     }
 
     public Assessment blaming(Blame cause) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, actions,
+        return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, partitions, evidence, actions,
             Optional.of(cause), gist);
     }
 
     /** The same, as one event with other root causes. */
-    public Assessment joining(List<Object> others) {
-        return new Assessment(urgency, new Joined(concat(rootCauses(), others)), role, summary, why, time, nodes, partitions,
+    public Assessment joining(List<RootCause> others) {
+        return new Assessment(urgency, concat(rootCauses, others), role, summary, why, time, nodes, partitions,
             evidence, actions, blame, gist);
     }
 
     public Assessment saying(String other) {
-        return new Assessment(urgency, rootCause, role, other, why, time, nodes, partitions, evidence, actions, blame, gist);
+        return new Assessment(urgency, rootCauses, role, other, why, time, nodes, partitions, evidence, actions, blame, gist);
     }
 
     /** With further sentences about the cause. */
     public Assessment because(List<String> sentences) {
-        return new Assessment(urgency, rootCause, role, summary, concat(why, sentences), time, nodes, partitions, evidence,
+        return new Assessment(urgency, rootCauses, role, summary, concat(why, sentences), time, nodes, partitions, evidence,
             actions, blame, gist);
     }
 
     public Assessment inShort(List<String> cause) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, actions, blame,
+        return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, partitions, evidence, actions, blame,
             Optional.of(List.copyOf(cause)));
     }
 
@@ -115,25 +117,25 @@ public record Assessment(Urgency urgency, Object rootCause, Role role, String su
     /** @param timestamp negative if it is unknown */
     public Assessment at(long timestamp) {
         OptionalLong known = timestamp < 0 ? OptionalLong.empty() : OptionalLong.of(timestamp);
-        return new Assessment(urgency, rootCause, role, summary, why, known, nodes, partitions, evidence, actions, blame, gist);
+        return new Assessment(urgency, rootCauses, role, summary, why, known, nodes, partitions, evidence, actions, blame, gist);
     }
 
     public Assessment about(List<Integer> ids) {
         List<Integer> known = ids.stream().filter(id -> id >= 0).toList();
-        return new Assessment(urgency, rootCause, role, summary, why, time, known, partitions, evidence, actions, blame, gist);
+        return new Assessment(urgency, rootCauses, role, summary, why, time, known, partitions, evidence, actions, blame, gist);
     }
 
     public Assessment affecting(List<String> names) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, names, evidence, actions, blame, gist);
+        return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, names, evidence, actions, blame, gist);
     }
 
     public Assessment shownBy(List<String> places) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, places, actions, blame, gist);
+        return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, partitions, places, actions, blame, gist);
     }
 
     /** With further actions. */
     public Assessment needs(List<Action> more) {
-        return new Assessment(urgency, rootCause, role, summary, why, time, nodes, partitions, evidence, concat(actions, more),
+        return new Assessment(urgency, rootCauses, role, summary, why, time, nodes, partitions, evidence, concat(actions, more),
             blame, gist);
     }
 

@@ -10,6 +10,7 @@ import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
@@ -28,7 +29,7 @@ import kraftaudit.replay.copy.VoterSet;
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
 final class Doubts {
     /** The root cause that missing voters share with the findings of the rule about them. */
-    private static final String MAJORITY = "R08";
+    private static final RootCause MAJORITY = new RootCause.OfRule("R08");
 
     private Doubts() {
     }
@@ -37,22 +38,22 @@ final class Doubts {
     static List<Assessment> of(ClusterReport report, List<Finding> findings, Recovery recovery, LastChange last) {
         CaptureHistory history = report.cluster();
         List<Assessment> doubts = new ArrayList<>();
-        Unread.sentence(findings).ifPresent(unread -> doubts.add(Assessment.of(Urgency.AT_RISK, Unread.RULE, unread)
-            .as(Assessment.Role.CAUSE)));
+        Unread.sentence(findings).ifPresent(unread -> doubts.add(
+            Assessment.of(Urgency.AT_RISK, new RootCause.OfRule(Unread.RULE), unread).as(Assessment.Role.CAUSE)));
         Optional<SortedSet<Integer>> proven = recovery.lastProven().flatMap(VoterSpan::voters).map(VoterSet::ids);
         boolean sameNodes = proven.isPresent() && proven.equals(history.main().flatMap(Branch::lastVoters).map(VoterSet::ids));
         Optional<Transition> open = last.change().filter(change -> change.status() == Status.UNPROVEN)
             .filter(change -> change.changesMembers() || !sameNodes);
         open.ifPresent(change -> doubts.add(
-            Assessment.of(Urgency.UNCERTAIN, change, "The last voter change may not have been committed.")
+            Assessment.of(Urgency.UNCERTAIN, Transition.class, "The last voter change may not have been committed.")
                 .because(VoterChangeWords.written(change))
                 .at(change.appended().timestamp())));
-        BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, leader,
+        BeyondCopies.leader(history, recovery).ifPresent(leader -> doubts.add(Assessment.of(Urgency.UNCERTAIN, BeyondCopies.class,
             IncidentWords.sentence(Nodes.of(report.analysis()).name(List.of(leader.id())) + " led epoch " + leader.epoch()
                 + ", but the files contain no record of that epoch"))
             .about(List.of(leader.id()))));
         if (recovery.provenEnd() == 0) {
-            doubts.add(Assessment.of(Urgency.UNCERTAIN, history.clusterIds(), history.main().isEmpty()
+            doubts.add(Assessment.of(Urgency.UNCERTAIN, Doubts.class, history.main().isEmpty()
                 ? withoutRecords(report.analysis()) : "The files do not prove that any metadata record was committed."));
         }
         if (recovery.lastProven().flatMap(VoterSpan::voters).isPresent() && !recovery.majorityHere()

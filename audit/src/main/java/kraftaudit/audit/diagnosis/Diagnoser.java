@@ -21,6 +21,8 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Attachment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.analysis.Analysis;
@@ -31,7 +33,6 @@ import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.Step;
-import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.NodeEnd;
 
 /** Makes the diagnoses and the plan for a report. */
@@ -70,7 +71,7 @@ public final class Diagnoser {
         List<Examined> examined = report.clusters().stream()
             .flatMap(cluster -> Sources.of(cluster, Nodes.of(cluster.analysis())).stream()).toList();
         Optional<Diagnosis> question = IntStream.range(0, groups.size())
-            .filter(i -> groups.get(i).lead().rootCause() == Assessment.Question.RUNNING_OR_CRASHED).mapToObj(diagnoses::get)
+            .filter(i -> groups.get(i).lead().rootCause() == Shared.RUNNING_OR_CRASHED).mapToObj(diagnoses::get)
             .findFirst().filter(any -> clusters.size() == 1);
         return new Triage(diagnoses, steps, examined, notes, tasks.isEmpty() ? Optional.empty() : Optional.of(Script.of(tasks)),
             List.copyOf(files), effects, newVoters, question);
@@ -80,9 +81,10 @@ public final class Diagnoser {
     private static Stream<Action> actions(Group group, boolean emergency) {
         Assessment lead = group.lead();
         boolean isOver = lead.urgency() == Urgency.OVER && group.incident().isPresent();
-        boolean isOutage = lead.urgency() == Urgency.DOWN && lead.rootCause() instanceof Incident;
+        boolean isIncident = lead.rootCauses().size() == 1 && lead.rootCause() instanceof RootCause.OfIncident;
+        boolean isOutage = lead.urgency() == Urgency.DOWN && isIncident;
         boolean canWait = emergency && (isOver || isOutage);
-        boolean isUnexplained = (isOver || lead.urgency().isPressing() && lead.rootCause() instanceof Incident)
+        boolean isUnexplained = (isOver || lead.urgency().isPressing() && isIncident)
             && group.actions().isEmpty() && !group.blame().kind().isShown();
         List<Action> actions = isUnexplained ? List.of(question(group)) : group.actions();
         return actions.stream().filter(action -> !canWait || action.type() != Action.Type.FOLLOW_UP);
@@ -91,7 +93,7 @@ public final class Diagnoser {
     /** Lost messages can include the marker that ends a transaction, or the coordinator's record of it. */
     private static boolean mayLeaveTransactionOpen(Group group) {
         Assessment lead = group.lead();
-        boolean electedUncleanly = lead.rootCause() instanceof Assessment.PartOf part && !part.incident().unclean().isEmpty();
+        boolean electedUncleanly = lead.rootCause() instanceof RootCause.LossIn part && !part.incident().unclean().isEmpty();
         boolean mayHaveLost = electedUncleanly || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty();
         return mayHaveLost && group.cluster().flatMap(cluster -> cluster.analysis().end())
             .flatMap(end -> end.topic("__transaction_state")).isPresent();

@@ -14,11 +14,12 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Blame;
 
@@ -43,9 +44,9 @@ final class Group {
             return !Collections.disjoint(ownRoots(), other.ownRoots());
         }
 
-        private List<Object> ownRoots() {
-            return assessment.rootCauses().stream().filter(root -> !(root instanceof Incident) && root != Liveness.LOST_TAIL)
-                .toList();
+        private List<RootCause> ownRoots() {
+            return assessment.rootCauses().stream()
+                .filter(root -> !(root instanceof RootCause.OfIncident) && root != Shared.NODES_DOWN).toList();
         }
     }
 
@@ -135,11 +136,11 @@ final class Group {
             return Blame.first(named);
         }
         Histories histories = Histories.of(cluster.get().analysis());
-        List<Integer> down = all.stream().filter(one -> one.rootCauses().contains(Liveness.LOST_TAIL))
+        List<Integer> down = all.stream().filter(one -> one.rootCauses().contains(Shared.NODES_DOWN))
             .flatMap(one -> one.nodes().stream()).distinct().toList();
         Blame own = down.isEmpty() ? incident().map(histories::blame).orElse(Blame.NONE) : histories.blame(down);
         boolean aboutMessages = all.get(0).urgency() == Urgency.ACT_NOW || all.get(0).urgency() == Urgency.LOST
-            || all.get(0).rootCause() instanceof Assessment.PartOf;
+            || all.get(0).rootCause() instanceof RootCause.LossIn;
         return aboutMessages && down.isEmpty() ? histories.election(all.get(0).partitions()).orElse(own) : own;
     }
 
@@ -147,14 +148,14 @@ final class Group {
     private static String more(List<Member> ranked, Function<List<Integer>, String> names) {
         Member first = ranked.get(0);
         Assessment lead = first.assessment();
-        Optional<String> rule = first.finding().map(Finding::ruleId);
         List<Member> alike = ranked.stream().filter(member -> member.isLike(first)
             && member.assessment().urgency() == lead.urgency() && member.assessment().role() == lead.role()).toList();
         // A sentence that all members share is about the cluster, and singles out no node.
         List<Integer> others = alike.stream().map(Member::assessment).filter(one -> !one.summary().equals(lead.summary()))
             .flatMap(one -> one.nodes().stream())
             .filter(node -> !lead.nodes().contains(node)).distinct().sorted().toList();
-        boolean onlyByRule = rule.equals(Optional.of(lead.rootCause()));
+        boolean onlyByRule = first.finding().map(finding -> List.of(new RootCause.OfRule(finding.ruleId())))
+            .equals(Optional.of(lead.rootCauses()));
         if (!others.isEmpty() && alike.size() == 2 && lead.urgency() == Urgency.LOST && !onlyByRule) {
             // A second loss is told in full, or it could be taken for one that the plan still prevents.
             return " " + alike.get(1).assessment().summary();

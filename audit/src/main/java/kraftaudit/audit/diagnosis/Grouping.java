@@ -18,6 +18,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.diagnosis.RuleDefaults.Headline;
 import kraftaudit.audit.nodes.Nodes;
@@ -36,7 +37,7 @@ final class Grouping {
     private final List<Finding> notes = new ArrayList<>();
 
     /** @param cluster its index; -1 for the capture as a whole */
-    private record Key(int cluster, Object rootCause) {
+    private record Key(int cluster, RootCause rootCause) {
     }
 
     Grouping(AuditReport report) {
@@ -119,7 +120,7 @@ final class Grouping {
         boolean held = planned.stream().anyMatch(action -> action.type().holdsBack());
         List<Action> actions = assessment.actions().stream()
             .filter(action -> planned.isEmpty() || !held && action.type().holdsBack()).toList();
-        return new Assessment(assessment.urgency(), assessment.rootCause(), Role.CONSEQUENCE, assessment.summary(), List.of(),
+        return new Assessment(assessment.urgency(), assessment.rootCauses(), Role.CONSEQUENCE, assessment.summary(), List.of(),
             assessment.time(), assessment.nodes(), assessment.partitions(), assessment.evidence(), actions, assessment.blame(),
             Optional.empty());
     }
@@ -137,8 +138,8 @@ final class Grouping {
         }
         RulePage page = page(finding);
         Optional<Headline> headline = RuleDefaults.headline(scene);
-        Assessment assessment = Assessment.of(urgency.get(), finding.ruleId(), headline.map(Headline::summary).orElse(""))
-            .about(scene.node()).at(finding.where().timestamp().orElse(-1))
+        Assessment assessment = Assessment.of(urgency.get(), new RootCause.OfRule(finding.ruleId()),
+            headline.map(Headline::summary).orElse("")).about(scene.node()).at(finding.where().timestamp().orElse(-1))
             .because(headline.map(Headline::evidence).orElse(List.of())).because(page.causes());
         String advice = String.join(" ", page.section("What to do"));
         if (finding.severity() == Severity.NOTE) {

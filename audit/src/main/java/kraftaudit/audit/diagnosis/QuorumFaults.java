@@ -9,6 +9,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.words.Names;
@@ -55,7 +56,8 @@ final class QuorumFaults {
         if (corrected.isPresent()) {
             return Optional.of(over(scene, corrected.getAsLong()));
         }
-        return Optional.ofNullable(ofElections(scene)).map(fault -> Assessment.of(fault.urgency(), finding.ruleId(), fault.what())
+        return Optional.ofNullable(ofElections(scene))
+            .map(fault -> Assessment.of(fault.urgency(), new RootCause.OfRule(finding.ruleId()), fault.what())
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(fault.why())
             .because(scene.evidence())
             .needs(fault.steps().stream().filter(step -> first || step.commands().isEmpty()).toList()));
@@ -68,14 +70,14 @@ final class QuorumFaults {
         String summary = ofClusterId ? CHECK_FAILS + "the cluster id was recorded late, at metadata offset " + corrected
             + " instead of " + scene.place() + "."
             : ofElections(scene).what() + " That is corrected in the last list, at offset " + corrected + ".";
-        Assessment over = Assessment.of(Urgency.OVER, List.of(Corrections.class, finding.ruleId()), summary)
+        Assessment over = Assessment.of(Urgency.OVER, RootCause.own(Corrections.class, finding.ruleId()), summary)
             .about(scene.concerned()).at(finding.where().timestamp().orElse(-1)).because(scene.evidence());
         return ofClusterId ? over.because(proviso(scene)).needs(checkBuild(scene)) : over;
     }
 
     private static Assessment observerIsAhead(Scene scene) {
         Finding finding = scene.finding();
-        return Assessment.of(Urgency.UNCERTAIN, finding.ruleId(), "The metadata log of " + scene.nodeName()
+        return Assessment.of(Urgency.UNCERTAIN, new RootCause.OfRule(finding.ruleId()), "The metadata log of " + scene.nodeName()
             + " goes much further than those of the controllers.").about(scene.node()).as(Assessment.Role.DETAIL)
             .because("Either the controllers' files were copied much earlier, or the controllers have lost metadata.")
             .because(scene.evidence())

@@ -17,6 +17,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Copies;
 import kraftaudit.audit.answers.Recovering;
@@ -109,8 +110,9 @@ final class BranchRules {
 
     private static Assessment assess(CaptureInput input, Joint joint) {
         if (!joint.hasOldMetadata()) {
-            return Assessment.of(Urgency.OVER, joint, "The metadata log of " + joint.copy().id().name()
-                + " begins with an election of its own, and is the same as the others from offset " + joint.offset() + " on.")
+            return Assessment.of(Urgency.OVER, RootCause.own(BranchRules.class, joint), "The metadata log of "
+                + joint.copy().id().name() + " begins with an election of its own, and is the same as the others from offset "
+                + joint.offset() + " on.")
                 .because("It had no metadata before that offset, so nothing was overwritten.");
         }
         List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();

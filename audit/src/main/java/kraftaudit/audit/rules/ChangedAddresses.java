@@ -7,6 +7,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -29,7 +30,8 @@ final class ChangedAddresses {
             boolean lasts = wrong.corrected().isEmpty();
             List<Integer> ids = List.of(wrong.node());
             Tale story = Stories.of(wrong, Nodes.of(input.analysis()).name(ids));
-            Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER, wrong, story.summary())
+            Assessment assessment = Assessment.of(lasts ? Urgency.DOWN : Urgency.OVER,
+                RootCause.own(ChangedAddresses.class, wrong), story.summary())
                 .joining(symptoms(input.analysis(), wrong)).as(Assessment.Role.CAUSE).about(ids)
                 .at(wrong.process().first().millis()).blaming(wrong.blame(wrong.node()))
                 .shownBy(List.of(wrong.calls().line().toString())).because(story.rest().orElseThrow())
@@ -40,7 +42,7 @@ final class ChangedAddresses {
     }
 
     /** The incidents that began with replicas falling behind while it lasted. A second fault that goes on stays apart. */
-    private static List<Object> symptoms(Analysis analysis, WrongAddress wrong) {
+    private static List<RootCause> symptoms(Analysis analysis, WrongAddress wrong) {
         long until = wrong.corrected().map(LogTime::millis).orElse(Long.MAX_VALUE);
         return analysis.unplanned().stream()
             .filter(incident -> !incident.lasts() || SameEvent.isOnlyCause(incident, wrong.node()))
@@ -48,6 +50,6 @@ final class ChangedAddresses {
                 || incident.type() == Incident.Type.REPLICAS_OUT_OF_SYNC)
             .filter(incident -> incident.from().timestamp() > wrong.process().first().millis() && incident.from()
                 .timestamp() < until)
-            .map(Object.class::cast).toList();
+            .map(RootCause::of).toList();
     }
 }

@@ -9,6 +9,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.EndState;
@@ -60,7 +61,8 @@ final class EndRules {
             String found = Names.count(partitions.size(), "partition") + Names.verb(partitions.size(), "has", "have")
                 + " a replica on broker " + broker + ", which no longer exists";
             String which = Names.partitions(partitions.stream());
-            Assessment assessment = Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, broker), IncidentWords.sentence(found))
+            Assessment assessment = Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, broker),
+                IncidentWords.sentence(found))
                 .about(List.of(broker)).affecting(partitions).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of(broker)))
                 .at(removal.map(Origin::timestamp).orElse(-1L))
                 .because(removal.map(at -> "The broker was unregistered at " + TimeWords.second(at.timestamp())
@@ -82,10 +84,10 @@ final class EndRules {
         }
         String found = "the reassignment of " + Names.partitions(throttled.partitions().stream()) + " is throttled to "
             + Names.count(throttled.rate(), "byte") + " a second";
-        List<Object> stuck = analysis.unplanned().stream().filter(incident -> incident.type() == Incident.Type.STUCK_REASSIGNMENT)
-            .map(Object.class::cast).toList();
+        List<RootCause> stuck = analysis.unplanned().stream()
+            .filter(incident -> incident.type() == Incident.Type.STUCK_REASSIGNMENT).map(RootCause::of).toList();
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
-            Assessment.of(Urgency.AT_RISK, throttled, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
+            Assessment.of(Urgency.AT_RISK, EndRules.class, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
                 .affecting(throttled.partitions()).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of()))
                 .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat kafka-reassign-partitions.sh --execute with "
                     + "--additional and a higher --throttle."))));
@@ -159,8 +161,8 @@ final class EndRules {
         Action next = node.starting().map(process -> Action.of(Action.Type.CHECK, ids, "Wait for the start to finish. If it does "
             + "not, read the lines after " + process.line() + ".")).orElse(Action.start(ids));
         verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
-            Assessment.of(Urgency.AT_RISK, List.of(EndRules.class, node.blame().kind()), IncidentWords.sentence(found)).about(ids)
-                .blaming(node.blame()).at(time).because("While a node is down, the cluster has less redundancy.")
+            Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, node.blame().kind()), IncidentWords.sentence(found))
+            .about(ids).blaming(node.blame()).at(time).because("While a node is down, the cluster has less redundancy.")
                 .because(AbsenceWords.disk(node, nodes::name).stream().toList()).needs(next)));
     }
 
@@ -183,7 +185,7 @@ final class EndRules {
         List<Action> next = absence.isUnheard() ? AbsenceSteps.whileAway(absence)
             : List.of(start, AbsenceSteps.afterwards(absence));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
-            Assessment.of(Urgency.DOWN, List.of(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
+            Assessment.of(Urgency.DOWN, RootCause.own(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
                 .blaming(node.blame())
                 .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name).stream().toList()).needs(next)));
     }
@@ -200,8 +202,8 @@ final class EndRules {
         Nodes nodes = Nodes.of(analysis);
         Tale story = Stories.unanswered(silence, nodes.name(ids), nodes::name);
         String found = story.headline() + ": " + story.details().get(0);
-        Assessment assessment = Assessment.of(Urgency.DOWN, silence, story.summary()).about(ids)
-            .joining(List.copyOf(early)).blaming(node.blame()).at(silence.since().millis())
+        Assessment assessment = Assessment.of(Urgency.DOWN, RootCause.own(EndRules.class, silence), story.summary()).about(ids)
+            .joining(early.stream().map(RootCause::of).toList()).blaming(node.blame()).at(silence.since().millis())
             .because(story.rest().orElseThrow()).because(AbsenceWords.disk(node, nodes::name).stream().toList())
             .shownBy(List.of(silence.line().toString())).because("See " + silence.line() + ".")
             .needs(AbsenceSteps.askWhetherRunning(ids));

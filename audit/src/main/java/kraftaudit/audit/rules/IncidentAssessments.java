@@ -14,6 +14,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Purpose;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -73,9 +74,9 @@ final class IncidentAssessments {
             .distinct().map(Entity::name).toList();
         List<String> story = story();
         List<String> rest = story.size() == 1 ? List.of() : List.of(String.join(" ", story.subList(1, story.size())));
-        Assessment whole = Assessment.of(urgency(), incident, story.get(0)).at(incident.began()).about(nodes)
+        Assessment whole = Assessment.of(urgency(), RootCause.of(incident), story.get(0)).at(incident.began()).about(nodes)
             .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(actions()).needs(precautions());
-        List<Object> same = ofOwnBrokers();
+        List<RootCause> same = ofOwnBrokers();
         if (incident.type() == Incident.Type.ELECTION_STORM) {
             return Histories.of(analysis).losesLeaderForKnownCause(incident) ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
         }
@@ -105,12 +106,12 @@ final class IncidentAssessments {
     }
 
     /** A combined node whose copy is old is missed twice, at different times. */
-    private List<Object> ofOwnBrokers() {
+    private List<RootCause> ofOwnBrokers() {
         List<Integer> voters = incident.nodes(Episode.Type.VOTER_DOWN);
         return analysis.unplanned().stream().filter(other -> other != incident && !voters.isEmpty())
             .filter(other -> nodes(other.of(Episode.Type.BROKER_DOWN).stream().filter(Episode::lasts).toList())
                 .containsAll(voters))
-            .map(Object.class::cast).toList();
+            .map(RootCause::of).toList();
     }
 
     private String name(List<Integer> ids) {

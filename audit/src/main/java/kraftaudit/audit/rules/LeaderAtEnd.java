@@ -12,6 +12,8 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -28,7 +30,6 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.cluster.Role;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
@@ -71,7 +72,7 @@ final class LeaderAtEnd {
 
     private static Assessment openElection(Nodes nodes) {
         boolean never = isNeverElected(nodes.quorum());
-        return Assessment.of(never ? Urgency.DOWN : Urgency.AT_RISK, LeaderAtEnd.class,
+        return Assessment.of(never ? Urgency.DOWN : Urgency.AT_RISK, Shared.FAILED_ELECTIONS,
                 (never ? "No leader was ever found: " : "The quorum may have no leader: ") + campaign(nodes) + ".")
             .about(nodes.quorum().campaigning()).because(IncidentWords.sentence(epochs(nodes.quorum())))
             .because("The other voters may be down or unreachable, or their files were copied earlier.")
@@ -128,7 +129,7 @@ final class LeaderAtEnd {
         long time = failures.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
         String what = failures.size() == quorum.silent().size() ? English.and(AbsenceWords.clauses(failures, nodes::name))
             : nodes.name(quorum.silent()) + " fell silent";
-        Assessment deserted = Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, "The quorum has no leader: " + what + " at "
+        Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + " at "
             + TimeWords.second(time) + ".").about(quorum.silent()).at(time).needs(next);
         List<String> evidence = failures.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();
@@ -146,12 +147,13 @@ final class LeaderAtEnd {
     /** The times without a leader between the short terms are part of this trouble, and are not over. */
     private static Assessment tooSlow(Analysis analysis, QuorumAtEnd quorum) {
         long first = quorum.shortTerms().get(0).elected();
-        List<Object> between = analysis.unplanned().stream().filter(incident -> incident.until().timestamp() >= first)
+        List<RootCause> between = analysis.unplanned().stream().filter(incident -> incident.until().timestamp() >= first)
             .filter(incident -> incident.type() == Incident.Type.NO_QUORUM_LEADER
                 || incident.type() == Incident.Type.ELECTION_STORM)
-            .map(Object.class::cast).toList();
-        return Assessment.of(Urgency.DOWN, LeaderAtEnd.class, "The quorum has no leader: the controllers reach each other, but "
-            + "too slowly.").joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
+            .map(RootCause::of).toList();
+        return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS,
+            "The quorum has no leader: the controllers reach each other, but too slowly.")
+            .joining(between).as(Assessment.Role.CAUSE).about(quorum.campaigning())
             .blaming(new Blame(CauseKind.SLOW_NETWORK, quorum.campaigning()))
             .because("Since " + TimeWords.second(first) + " they have elected " + quorum.shortTerms().size() + " leaders, so "
                 + "their addresses and credentials work. Each leader was lost again within seconds.")
@@ -173,13 +175,11 @@ final class LeaderAtEnd {
         if (quorum.isTooSlow() && !hasFailingConnections(input)) {
             return tooSlow(input.analysis(), quorum);
         }
-        List<Object> inSettings = NextStart.of(input.analysis()).of(StartRules.CONNECTIONS).stream()
+        List<RootCause> inSettings = NextStart.of(input.analysis()).of(StartRules.CONNECTIONS).stream()
             .filter(problem -> quorum.campaigning().contains(problem.node()) && problem.effect() != Problem.Effect.AT_RISK)
-            .flatMap(problem -> problem.assessment().stream()).map(Assessment::rootCause).toList();
-        Object rootCause = inSettings.isEmpty() ? LeaderAtEnd.class
-            : new Assessment.Joined(Stream.concat(Stream.of(LeaderAtEnd.class), inSettings.stream()).toList());
-        Assessment failing = Assessment.of(Urgency.DOWN, rootCause, "The quorum has no leader: " + reason(nodes) + ".")
-            .about(quorum.campaigning()).because(IncidentWords.sentence(epochs(quorum)));
+            .flatMap(problem -> problem.assessment().stream()).flatMap(one -> one.rootCauses().stream()).toList();
+        Assessment failing = Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS, "The quorum has no leader: " + reason(nodes)
+            + ".").joining(inSettings).about(quorum.campaigning()).because(IncidentWords.sentence(epochs(quorum)));
         if (!inSettings.isEmpty() || quorum.campaigning().stream().anyMatch(LoggedTrouble.explainedNodes(input)::contains)) {
             return failing.needs(Action.of(Action.Type.CHECK, "Do not format a controller. Kafka's tools cannot change "
                 + "anything until there is a leader."));
@@ -196,8 +196,9 @@ final class LeaderAtEnd {
     private static Assessment withoutVotes(Nodes nodes, List<Integer> newDisks, List<Integer> absent) {
         String others = absent.isEmpty() ? ""
             : ", and nothing shows that " + nodes.name(absent) + Names.verb(absent.size(), "takes", "take") + " part";
-        return Assessment.of(Urgency.DOWN, LeaderAtEnd.class, "The quorum has no leader: " + nodes.name(newDisks)
-                + " cannot vote with a new disk" + others + ".").joining(List.of(NodeRules.class)).as(Assessment.Role.CAUSE)
+        return Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS, "The quorum has no leader: " + nodes.name(newDisks)
+                + " cannot vote with a new disk" + others + ".").joining(List.of(Shared.VOTER_WITH_NEW_DISK))
+                .as(Assessment.Role.CAUSE)
             .about(nodes.quorum().campaigning()).blaming(new Blame(CauseKind.DISK_REPLACED, newDisks))
             .because("The quorum knows each voter by the directory id of its disk, and refuses a vote from any other.")
             .because(IncidentWords.sentence(epochs(nodes.quorum())))
@@ -214,24 +215,22 @@ final class LeaderAtEnd {
     }
 
     /** The root cause that keeps a voter from starting. After a crash, the danger to the messages stays a diagnosis apart. */
-    private static Optional<Object> refusal(NextStart start, QuorumAtEnd quorum) {
+    private static List<RootCause> refusal(NextStart start, QuorumAtEnd quorum) {
         if (start.problems().stream().anyMatch(problem -> problem.effect().forbidsStart())) {
-            return Optional.empty();
+            return List.of();
         }
         return start.problems().stream()
             .filter(problem -> problem.effect() == Problem.Effect.REFUSES && quorum.down().contains(problem.node()))
             .flatMap(problem -> problem.assessment().stream()).filter(assessment -> assessment.urgency() == Urgency.DOWN)
-            .map(Assessment::rootCause).findFirst();
+            .map(Assessment::rootCauses).findFirst().orElse(List.of());
     }
 
     private static Assessment down(Analysis analysis, Nodes nodes, boolean sure) {
         QuorumAtEnd quorum = nodes.quorum();
         String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
             : "The quorum may have no leader, because too few voters seem to be running.";
-        Optional<Object> refusal = refusal(NextStart.of(analysis), quorum);
-        Object rootCause = refusal.isEmpty() ? Liveness.LOST_TAIL
-            : new Assessment.Joined(List.of(Liveness.LOST_TAIL, refusal.get()));
-        Assessment noLeader = Assessment.of(Urgency.DOWN, rootCause, summary).about(quorum.down())
+        List<RootCause> refusal = refusal(NextStart.of(analysis), quorum);
+        Assessment noLeader = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, summary).joining(refusal).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because(howTheyWent(analysis, nodes))
             .because(quorum.down().stream().filter(any -> sure).map(Histories.of(analysis)::node)

@@ -17,6 +17,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
@@ -54,7 +55,7 @@ final class LoggedTrouble {
     private final SameEvent sameEvent;
     private final List<LogTrouble> troubles;
     /** For each root cause, the error that heads its diagnosis. */
-    private final Map<Object, Sort> heads = new HashMap<>();
+    private final Map<RootCause, Sort> heads = new HashMap<>();
 
     /** Trouble of one sort is one diagnosis, on however many nodes. */
     private record Sort(Urgency urgency, Kind kind, String message, Optional<String> exception) {
@@ -101,8 +102,8 @@ final class LoggedTrouble {
     }
 
     private void reportTruncation(LoggedTruncations.Part part, LoggedTruncations truncations, Verdict verdict) {
-        Assessment assessment = stated(part.trouble(), part.confirmed() ? Urgency.LOST : Urgency.UNCERTAIN, part.rootCause())
-            .as(Role.CAUSE).affecting(part.partitions()).noting(part.offsets());
+        Assessment assessment = stated(part.trouble(), part.confirmed() ? Urgency.LOST : Urgency.UNCERTAIN,
+            List.of(part.rootCause())).as(Role.CAUSE).affecting(part.partitions()).noting(part.offsets());
         if (part.confirmed()) {
             broken(verdict, Severity.VIOLATION, part.trouble(), List.of(assessment.needs(truncations.actions(part))));
         } else {
@@ -118,10 +119,11 @@ final class LoggedTrouble {
             return;
         }
         Optional<Urgency> urgency = urgency(trouble, outdated);
-        List<Object> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
+        List<RootCause> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isConfirmed(trouble)) {
             broken(verdict, Severity.NOTE, trouble, urgency.map(any -> unconfirmed(trouble, stated(trouble, Urgency.UNCERTAIN,
-                sort(trouble, Urgency.UNCERTAIN)), LogWords.MAY_BE_FORGED)).stream().toList());
+                List.of(RootCause.own(LoggedTrouble.class, sort(trouble, Urgency.UNCERTAIN)))), LogWords.MAY_BE_FORGED)).stream()
+                .toList());
             return;
         }
         broken(verdict, outdated ? Severity.NOTE : trouble.kind().severity(), trouble,
@@ -200,24 +202,25 @@ final class LoggedTrouble {
     }
 
     /** @param shared the root causes under which other rules report the same event */
-    private Assessment assess(LogTrouble trouble, Urgency urgency, List<Object> shared, boolean outdated) {
+    private Assessment assess(LogTrouble trouble, Urgency urgency, List<RootCause> shared, boolean outdated) {
         Sort sort = sort(trouble, urgency);
-        List<Object> roots = new ArrayList<>(shared);
+        List<RootCause> roots = new ArrayList<>(shared);
         if (shared.isEmpty() || urgency == Urgency.DOWN) {
-            roots.add(sort);
+            roots.add(RootCause.own(LoggedTrouble.class, sort));
         }
         if (urgency == Urgency.DOWN) {
             // Findings without an assessment of their own have the id of their rule as root cause.
-            cause(trouble).known().flatMap(KnownMessage::rule).filter(FILE_RULES::contains).ifPresent(roots::add);
+            cause(trouble).known().flatMap(KnownMessage::rule).filter(FILE_RULES::contains).map(RootCause.OfRule::new)
+                .ifPresent(roots::add);
         }
         // The partition folders show more about a blocked retention than the line does.
         Optional<String> retention = cause(trouble).known().flatMap(KnownMessage::rule).filter("D02"::equals);
-        retention.filter(rule -> urgency == Urgency.AT_RISK).ifPresent(roots::add);
+        retention.filter(rule -> urgency == Urgency.AT_RISK).map(RootCause.OfRule::new).ifPresent(roots::add);
         roots.forEach(root -> heads.putIfAbsent(root, sort));
         // What a process survived happened beside an incident, which does not make it the cause.
         boolean leads = roots.stream().map(heads::get).allMatch(sort::equals) && retention.isEmpty()
             && (shared.isEmpty() || trouble.kind() != Kind.SURVIVED) && !sameEvent.isExplainedByFiles(trouble);
-        Assessment assessment = stated(trouble, urgency, new Assessment.Joined(roots)).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
+        Assessment assessment = stated(trouble, urgency, roots).as(leads ? Role.CAUSE : Role.CONSEQUENCE);
         if (!sameEvent.isExplainedByFiles(trouble)) {
             assessment = assessment.blaming(blame(trouble));
         }
@@ -276,7 +279,7 @@ final class LoggedTrouble {
     }
 
     /** What the text log says, without any action. */
-    private Assessment stated(LogTrouble trouble, Urgency urgency, Object rootCause) {
+    private Assessment stated(LogTrouble trouble, Urgency urgency, List<RootCause> rootCause) {
         LogEvent cause = cause(trouble);
         List<Integer> ids = trouble.node().nodeId().stream().boxed().toList();
         Tale story = story(trouble);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
-import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogTrouble;
@@ -49,9 +49,9 @@ final class LoggedTruncations {
         }
 
         /** That of the losses of its incident. */
-        Object rootCause() {
-            return incident.<Object>map(whole -> new Assessment.PartOf(whole, Urgency.LOST))
-                .orElse(List.of(LoggedTruncations.class, confirmed));
+        RootCause rootCause() {
+            return incident.<RootCause>map(whole -> new RootCause.LossIn(whole, Urgency.LOST))
+                .orElse(RootCause.own(LoggedTruncations.class, confirmed));
         }
     }
 

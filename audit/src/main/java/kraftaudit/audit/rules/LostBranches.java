@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.advice.SharedWords;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
@@ -26,7 +28,6 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.crash.ClusterAtEnd.Trace;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.health.Incident;
 
@@ -50,7 +51,7 @@ final class LostBranches {
             .anyMatch(copy -> branch.holders().contains(copy.id().name()) && RepairBatch.isOvertaken(analysis.cluster(), copy)
                 && Traces.startOfRepairs(copy) <= branch.forkOffset().orElseThrow());
         if (isOnlyRepair) {
-            return List.of(Assessment.of(Urgency.OVER, Trace.OVERTAKEN, "").as(Assessment.Role.DETAIL));
+            return List.of(Assessment.of(Urgency.OVER, Shared.OVERTAKEN_REPAIR, "").as(Assessment.Role.DETAIL));
         }
         return incident(analysis, branch, Incident.Type.LOST_CHANGES).map(lost -> {
             // A lost change of the voters has a diagnosis of its own, which a count of one would only repeat.
@@ -66,7 +67,7 @@ final class LostBranches {
     /** Kafka compares only offsets and epochs, so it takes the two branches for one and cannot bring them together. */
     private static Assessment ledTwice(Analysis analysis, Branch branch) {
         Branch main = analysis.cluster().main().orElseThrow();
-        return Assessment.of(Urgency.ACT_NOW, Incident.Type.SPLIT, "The metadata log has two histories, one on "
+        return Assessment.of(Urgency.ACT_NOW, Shared.SPLIT, "The metadata log has two histories, one on "
             + Copies.owners(analysis, main.holders().subList(0, 1)) + " and one on "
             + Copies.owners(analysis, branch.holders().subList(0, 1)) + ".").as(Assessment.Role.CAUSE_OF_ALL)
             .because("From offset " + branch.forkOffset().orElseThrow() + " on, they hold different records in the same epoch.")
@@ -113,7 +114,7 @@ final class LostBranches {
         Split.Side weaker = minorityLeader(split, split.main()).isPresent() ? split.main() : split.other();
         List<Integer> controllers = Stream.of(split.main(), split.other()).flatMap(side -> side.controllers().stream()).toList();
         Optional<Incident> incident = incident(analysis, branch, Incident.Type.SPLIT);
-        Assessment assessment = Assessment.of(Urgency.ACT_NOW, incident.map(Object.class::cast).orElse(Incident.Type.SPLIT),
+        Assessment assessment = Assessment.of(Urgency.ACT_NOW, incident.map(RootCause::of).orElse(Shared.SPLIT),
                 split.sentence()).as(Assessment.Role.CAUSE).about(controllers)
             .at(minorityLeader(split, weaker).map(leader -> leader.at().event().at().timestamp()).orElse(-1L))
             .because("Each side had a leader of its own, and they committed different records from offset " + split.offset()
@@ -150,7 +151,8 @@ final class LostBranches {
         CaptureHistory history = analysis.cluster();
         LastChange last = LastChange.of(history);
         boolean open = last.change().filter(latest -> latest.appended().equals(change.appended())).isPresent();
-        Object cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(Object.class::cast).orElse(change);
+        RootCause cause = incident(analysis, branch, Incident.Type.LOST_CHANGES).map(RootCause::of)
+            .orElse(RootCause.own(LostBranches.class, change));
         String writer = change.leader().isPresent() ? "Controller " + change.leader().getAsInt() : "A leader";
         Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, cause, LastChange.lost(history, change))
             .as(Assessment.Role.CAUSE).at(change.appended().timestamp())
@@ -190,7 +192,8 @@ final class LostBranches {
         if (id < 0 || !analysis.replicas().liveness(id).isKnownDown()) {
             return List.of();
         }
-        return List.of(Assessment.of(Urgency.ACT_NOW, "R07", "Do not start " + Nodes.of(analysis).name(List.of(id))
+        return List.of(Assessment.of(Urgency.ACT_NOW, new RootCause.OfRule("R07"), "Do not start "
+            + Nodes.of(analysis).name(List.of(id))
                 + " yet: a start can discard metadata that no controller has.").about(List.of(id))
             .because("Its metadata log goes further than that of every controller, to offset " + observer.endOffset()
                 + " in epoch " + observer.lastEpoch() + ". Either a "

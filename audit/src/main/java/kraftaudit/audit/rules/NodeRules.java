@@ -21,6 +21,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.answers.Describe;
 import kraftaudit.audit.history.QuorumSigns;
@@ -161,7 +162,7 @@ final class NodeRules {
             + "`. Then run the same tool with add-controller on " + name + ".");
         Action findDisk = Action.of(Action.Type.CHECK, List.of(voter), "Look for the old disk, with directory id " + old
             + ". Without it, the other voters cannot form a majority. If it is gone, use `kraft-audit recover`.");
-        return Assessment.of(Urgency.AT_RISK, NodeRules.class,
+        return Assessment.of(Urgency.AT_RISK, Shared.VOTER_WITH_NEW_DISK,
             IncidentWords.sentence(name + " has a new disk, so it can no longer vote"))
             .about(List.of(voter)).because("Its disk was replaced or formatted again. The quorum expects directory id " + old
                 + ", but its meta.properties has a different id. The old disk still counts as a voter, so a majority is harder "

@@ -10,6 +10,7 @@ import java.util.Optional;
 import kraftaudit.audit.English;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.logs.trouble.LogWords;
@@ -72,7 +73,8 @@ final class RepeatedTrouble {
             case RESTORED -> Urgency.OVER;
         };
         CauseKind cause = absences.get(0).cause();
-        Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(), absences);
+        Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(),
+            List.of(RootCause.own(RepeatedTrouble.class, absences)));
         if (reach != Reachability.RESTORED && absences.size() == 1) {
             assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
         }
@@ -89,11 +91,11 @@ final class RepeatedTrouble {
             .sorted(Comparator.comparingLong(Absence::from)).toList();
         boolean together = absences.stream().map(Absence::node).distinct().count() > 1 && !pattern.nodes().isEmpty();
         return assess(nodes, Urgency.OVER, pattern, absences, together ? incidents.size() : absences.size(),
-            new Assessment.Joined(List.copyOf(incidents)));
+            incidents.stream().map(RootCause::of).toList());
     }
 
     private static Assessment assess(Nodes nodes, Urgency urgency, Pattern pattern, List<Absence> absences, int times,
-        Object rootCause) {
+        List<RootCause> rootCause) {
         String who = pattern.nodes().isEmpty() ? "the active controller" : nodes.name(pattern.nodes());
         boolean once = absences.size() == 1 && pattern.nodes().isEmpty();
         String summary = once ? once(nodes, pattern, absences.get(0))

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -30,13 +32,13 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Meaning;
+import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.Reachability;
 
 /** Finds what other rules report about the same event as a text log, so that it makes one diagnosis. */
 final class SameEvent {
-    private static final Set<String> VAGUE = Set.of("REGISTRATION_TIMED_OUT", "GAVE_UP_ON_CONTROLLERS", "START_TIMED_OUT",
-        "NO_HIGH_WATERMARK", "NODE_UNREACHABLE");
     /** Kafka names the first mistake that it meets, and the same mistake can be found under any of these rules. */
     private static final List<String> ON_SETTINGS = List.of("N02", "N09", "N13");
     private static final List<String> ON_DIRECTORIES = List.of("N01", "N04");
@@ -84,18 +86,18 @@ final class SameEvent {
     }
 
     /** The root causes under which the other rules report it. */
-    List<Object> rootCauses(LogTrouble trouble, Urgency urgency) {
-        List<Object> roots = new ArrayList<>();
+    List<RootCause> rootCauses(LogTrouble trouble, Urgency urgency) {
+        List<RootCause> roots = new ArrayList<>();
         Stream<LogEvent> lines = trouble.kind() == LogTrouble.Kind.SURVIVED ? trouble.events().stream().limit(1)
             : Stream.concat(trouble.events().stream(), trouble.endings().stream().flatMap(ending -> ending.cause().stream()));
-        lines.forEach(event -> roots.addAll(incidents.getOrDefault(event.line(), List.of())));
+        lines.forEach(event -> incidents.getOrDefault(event.line(), List.of()).forEach(one -> roots.add(RootCause.of(one))));
         int node = trouble.node().nodeId().orElse(-1);
         if (urgency == Urgency.DOWN && node >= 0) {
             problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
             ofQuorum(node).ifPresent(roots::add);
-            roots.addAll(Histories.of(analysis).lastingIncidents(node));
-        } else if (trouble.kind() == LogTrouble.Kind.ONGOING && LogTrouble.isAboutPeers(trouble.events().get(0))) {
-            roots.addAll(stillOutOfSync(node));
+            Histories.of(analysis).lastingIncidents(node).forEach(one -> roots.add(RootCause.of(one)));
+        } else if (trouble.kind() == LogTrouble.Kind.ONGOING && Trait.ABOUT_PEER.isIn(trouble.events().get(0))) {
+            stillOutOfSync(node).forEach(one -> roots.add(RootCause.of(one)));
         } else {
             problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
         }
@@ -160,7 +162,7 @@ final class SameEvent {
     }
 
     private static boolean isVague(LogTrouble trouble) {
-        return trouble.cause().map(LogEvent::kind).filter(VAGUE::contains).isPresent();
+        return trouble.cause().filter(cause -> Meaning.of(cause).is(Trait.VAGUE)).isPresent();
     }
 
     /**
@@ -194,12 +196,12 @@ final class SameEvent {
             .filter(problem -> !Collections.disjoint(problem.nodes(), ids)).toList();
     }
 
-    private Optional<Object> ofQuorum(int node) {
+    private Optional<RootCause> ofQuorum(int node) {
         QuorumAtEnd quorum = nodes.quorum();
         if (quorum.electionsFail()) {
-            return Optional.<Object>of(LeaderAtEnd.class).filter(any -> quorum.campaigning().contains(node));
+            return Optional.<RootCause>of(Shared.FAILED_ELECTIONS).filter(any -> quorum.campaigning().contains(node));
         }
-        return Optional.<Object>of(Liveness.LOST_TAIL).filter(any -> quorum.hasNoLeader() && quorum.down().contains(node));
+        return Optional.<RootCause>of(Shared.NODES_DOWN).filter(any -> quorum.hasNoLeader() && quorum.down().contains(node));
     }
 
     private List<Incident> stillOutOfSync(int node) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
@@ -46,7 +47,7 @@ final class UncleanElections {
         List<Assessment> assessments = new ArrayList<>();
         elections.forEach((urgency, same) -> assessments.add(assess(urgency, same)));
         if (!logged.isEmpty()) {
-            assessments.add(Assessment.of(Urgency.LOST, new Assessment.PartOf(incident, Urgency.LOST),
+            assessments.add(Assessment.of(Urgency.LOST, new RootCause.LossIn(incident, Urgency.LOST),
                 IncidentWords.sentence(election(logged))).as(Assessment.Role.CONSEQUENCE).affecting(partitions(logged)));
         }
         return assessments;
@@ -108,7 +109,7 @@ final class UncleanElections {
         long time = elections.get(0).from().timestamp();
         String cost = LossWords.of(elections, analysis.replicas());
         if (urgency == Urgency.OVER) {
-            return Assessment.of(urgency, incident, IncidentWords.sentence(election(elections) + ", but " + cost))
+            return Assessment.of(urgency, RootCause.of(incident), IncidentWords.sentence(election(elections) + ", but " + cost))
                 .as(Assessment.Role.CONSEQUENCE).affecting(partitions);
         }
         Nodes nodes = Nodes.of(analysis);
@@ -127,7 +128,7 @@ final class UncleanElections {
                 + "after an unclean election.";
             why = List.of(IncidentWords.sentence(election(elections)));
         }
-        Assessment assessment = Assessment.of(urgency, new Assessment.PartOf(incident, urgency), summary).at(time)
+        Assessment assessment = Assessment.of(urgency, new RootCause.LossIn(incident, urgency), summary).at(time)
             .affecting(partitions).about(leaders).because(why)
             .because(IncidentWords.beforeElections(incident, nodes::name)
                 .orElse("Kafka elected " + nodes.name(leaders) + ", which" + Names.verb(leaders.size(), "was", "were")

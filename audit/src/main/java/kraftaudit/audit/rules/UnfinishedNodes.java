@@ -8,6 +8,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -58,8 +59,8 @@ final class UnfinishedNodes {
     }
 
     /** What else reports that the node is away. */
-    private List<Object> incidents(int node) {
-        return List.copyOf(Histories.of(analysis).lastingIncidents(node));
+    private List<RootCause> incidents(int node) {
+        return Histories.of(analysis).lastingIncidents(node).stream().map(RootCause::of).toList();
     }
 
     private void reportCut(int node, CutStarts cut) {
@@ -75,7 +76,7 @@ final class UnfinishedNodes {
     private void reportLoading(NodeEnd node) {
         List<Integer> ids = List.of(node.id());
         Startup startup = node.startup().orElseThrow();
-        List<Object> incidents = incidents(node.id());
+        List<RootCause> incidents = incidents(node.id());
         String found = nodes.name(ids) + " is still starting: " + LogWords.startup(startup);
         Assessment assessment = Assessment.of(incidents.isEmpty() ? Urgency.AT_RISK : Urgency.DOWN, Startup.class,
             IncidentWords.sentence(found)).joining(incidents).as(Assessment.Role.CAUSE).about(ids).at(node.since())
@@ -97,15 +98,15 @@ final class UnfinishedNodes {
     /** A voter that hears no leader stands for election, which unseats the leader unless the release has pre-vote. */
     private void reportStuck(int node) {
         List<Integer> ids = List.of(node);
-        List<Object> effects = analysis.unplanned().stream().filter(Incident::lasts)
+        List<RootCause> effects = analysis.unplanned().stream().filter(Incident::lasts)
             .filter(incident -> incident.type() == Incident.Type.ELECTION_STORM
                 || incident.type() == Incident.Type.VOTERS_BEHIND && incident.nodes(Episode.Type.VOTER_DOWN).contains(node))
-            .map(Object.class::cast).toList();
+            .map(RootCause::of).toList();
         Optional<FailedCalls> timeouts = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.failedCalls().stream())
             .filter(calls -> calls.purpose() == FailedCalls.Purpose.QUORUM).reduce((earlier, later) -> later)
             .filter(FailedCalls::timedOut);
         String found = nodes.name(ids) + " is running, but its metadata log does not grow";
-        Assessment assessment = Assessment.of(Urgency.AT_RISK, NodeEnd.Vote.STUCK, IncidentWords.sentence(found))
+        Assessment assessment = Assessment.of(Urgency.AT_RISK, UnfinishedNodes.class, IncidentWords.sentence(found))
             .joining(effects).as(Assessment.Role.CAUSE).about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids));
         if (timeouts.isPresent()) {
             assessment = assessment.blaming(new Blame(CauseKind.SLOW_NETWORK, ids))

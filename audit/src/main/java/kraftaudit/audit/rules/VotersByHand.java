@@ -11,6 +11,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.reader.event.Event;
@@ -93,7 +94,7 @@ final class VotersByHand {
     static void none(ClusterInput input, Verdict verdict) {
         Set<Integer> epochs = epochs(input.cluster());
         List<Assessment> explained = epochs.isEmpty() || Traces.ofUnfinishedRecovery(input.analysis()).isEmpty() ? List.of()
-            : List.of(Assessment.of(Urgency.ACT_NOW, Traces.RECOVERY, "").as(Assessment.Role.DETAIL));
+            : List.of(Assessment.of(Urgency.ACT_NOW, Shared.BEGUN_RECOVERY, "").as(Assessment.Role.DETAIL));
         for (ClusterInput.Own own : input.lineages()) {
             Optional<VoterSet> before = Optional.empty();
             for (Step<VoterSet> step : own.branch().state().voters().steps()) {

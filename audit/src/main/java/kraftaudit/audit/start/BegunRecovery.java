@@ -5,6 +5,7 @@ import java.util.Optional;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
@@ -29,7 +30,7 @@ final class BegunRecovery {
         String what = "a recovery was begun and is not finished: " + nodes.name(placed) + Names.verb(placed.size(), "has", "have")
             + " the recovered metadata log, " + (others.isEmpty() ? "and the block is not lifted everywhere"
             : "and " + nodes.name(others) + Names.verb(others.size(), "does", "do") + " not");
-        Assessment assessment = Assessment.of(Urgency.ACT_NOW, Traces.RECOVERY, IncidentWords.sentence(what)).about(placed)
+        Assessment assessment = Assessment.of(Urgency.ACT_NOW, Shared.BEGUN_RECOVERY, IncidentWords.sentence(what)).about(placed)
             .as(Assessment.Role.CAUSE)
             .because("Nodes with the old log can form a quorum of their own. The recovered log has a much higher leader epoch, "
                 + "so it would win the next election, and they would halt.")

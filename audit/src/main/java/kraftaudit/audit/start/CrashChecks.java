@@ -16,6 +16,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.advice.FirstSentences;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
@@ -96,7 +97,7 @@ final class CrashChecks {
     }
 
     private static Assessment detail(int broker) {
-        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, "").as(Role.DETAIL).about(List.of(broker));
+        return Assessment.of(Urgency.ACT_NOW, Shared.NODES_DOWN, "").as(Role.DETAIL).about(List.of(broker));
     }
 
     private static List<String> partitions(List<Loss> losses) {
@@ -131,7 +132,7 @@ final class CrashChecks {
                 : "This plan assumes that they are all down. If they are all running, skip the plan. If "
                     + "only some are down, repeat the audit and list the stopped nodes with --stopped=IDS.";
         }
-        return Assessment.of(Urgency.ACT_NOW, Liveness.LOST_TAIL, order + ": " + danger).about(down).affecting(partitions(losses))
+        return Assessment.of(Urgency.ACT_NOW, Shared.NODES_DOWN, order + ": " + danger).about(down).affecting(partitions(losses))
             .because(causes(down)).at(crashed(down).isEmpty() ? -1 : analysis.last().timestamp())
             .needs(Action.of(Type.KEEP_DOWN, down, condition));
     }
@@ -253,7 +254,7 @@ final class CrashChecks {
         }
         String what = "if " + nodes.name(unsure) + Names.verb(unsure.size(), "has", "have") + " crashed, starting Kafka can "
             + "destroy acknowledged messages in " + Names.count(partitions.size(), "partition");
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Assessment.Question.RUNNING_OR_CRASHED,
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, Shared.RUNNING_OR_CRASHED,
             "The files do not show whether the nodes are running. " + IncidentWords.sentence(what)).about(unsure)
             .affecting(partitions)
             .because("The replicas of a partition end at different offsets. That is normal for files that were copied from "

@@ -3,6 +3,8 @@ package kraftaudit.audit.start;
 import java.util.ArrayList;
 import java.util.List;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
@@ -27,13 +29,13 @@ final class DirectoryFailure {
         if (problem.effect() != Problem.Effect.REFUSES || analysis.replicas().liveness(problem.node()) == Liveness.RUNNING) {
             return problem;
         }
-        List<Object> roots = new ArrayList<>();
+        List<RootCause> roots = new ArrayList<>();
         QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
         if (quorum.hasNoLeader() && !quorum.electionsFail() && quorum.down().contains(problem.node())) {
-            roots.add(Liveness.LOST_TAIL);
+            roots.add(Shared.NODES_DOWN);
         }
         analysis.unplanned().stream().filter(incident -> incident.of(Episode.Type.BROKER_DOWN).stream()
-            .anyMatch(episode -> episode.node() == problem.node() && episode.lasts())).forEach(roots::add);
+            .anyMatch(episode -> episode.node() == problem.node() && episode.lasts())).map(RootCause::of).forEach(roots::add);
         return problem.assessed(own -> own.joining(roots).as(Assessment.Role.CAUSE));
     }
 

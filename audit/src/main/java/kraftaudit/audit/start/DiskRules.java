@@ -16,6 +16,7 @@ import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.disk.Blocked;
@@ -67,7 +68,7 @@ final class DiskRules {
         Assessment assessment;
         if (largest.obstacle().why() == Why.CLEANER_DISABLED) {
             what = "broker " + largest.broker() + " never compacts or deletes " + kept + ", because log.cleaner.enable is false";
-            assessment = Assessment.of(Urgency.AT_RISK, Why.CLEANER_DISABLED, "").needs(Action.of(Action.Type.CHANGE_SETTING,
+            assessment = Assessment.of(Urgency.AT_RISK, DiskRules.class, "").needs(Action.of(Action.Type.CHANGE_SETTING,
                 List.of(largest.broker()), "Unless that is intended, remove log.cleaner.enable from its settings. "
                 + "Kafka then deletes the older values of each key in compacted topics."));
         } else {
@@ -87,10 +88,10 @@ final class DiskRules {
             + (isDate ? "dated " + TimeWords.second(timestamp) : "with the timestamp " + timestamp
                 + ", which is too large to be in milliseconds") + ".";
         if (!blocked.certain()) {
-            return Assessment.of(Urgency.UNCERTAIN, List.of(RETENTION), "").because(segment + " Add the broker's "
+            return Assessment.of(Urgency.UNCERTAIN, Blocked.class, "").because(segment + " Add the broker's "
                 + "server.properties or server.log to see whether the topic is deleted by time.");
         }
-        return Assessment.of(Urgency.AT_RISK, RETENTION, "")
+        return Assessment.of(Urgency.AT_RISK, new RootCause.OfRule(RETENTION), "")
             .because(segment + " Kafka deletes segments in order, so this one and all later ones stay "
                 + (isDate ? "until " + TimeWords.second(obstacle.until().orElseThrow()) : "for good") + ".")
             .needs(Action.of(Action.Type.FOLLOW_UP, "Find the producer with the wrong clock. " + prevention(releases)

@@ -9,6 +9,8 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.fix.MetadataRepair;
@@ -25,7 +27,6 @@ import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.crash.ClusterAtEnd.Trace;
-import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.ConfigResource;
@@ -70,8 +71,8 @@ final class EarlierRepairs {
         String summary = "Do not start " + nodes.name(all) + ": " + (all.size() == 1 ? "it has" : "they have")
             + " a repair that the quorum went on without.";
         return Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node, "it has a repair that the quorum went on without",
-            CrashChecks.FOLLOW_THE_PLAN).assessed(own -> Assessment.of(Urgency.ACT_NOW, Trace.OVERTAKEN, summary).about(all)
-                .as(Role.CAUSE).needs(own.actions())
+            CrashChecks.FOLLOW_THE_PLAN).assessed(own -> Assessment.of(Urgency.ACT_NOW, Shared.OVERTAKEN_REPAIR, summary)
+            .about(all).as(Role.CAUSE).needs(own.actions())
                 .because("The repair has a much higher leader epoch, so that node would win the next election. Every other node "
                     + "would then halt, because it has committed other records."));
     }
@@ -81,8 +82,8 @@ final class EarlierRepairs {
         String summary = "A repair was begun and is not finished: " + nodes.name(all) + Names.verb(all.size(), "is", "are")
             + " still blocked.";
         return Problem.of(CrashChecks.RULE, Effect.ENDANGERS, node, "a repair was begun there and not finished",
-            CrashChecks.FOLLOW_THE_PLAN).assessed(own -> Assessment.of(Urgency.ACT_NOW, Trace.BLOCKED, summary).about(all)
-                .as(Role.CAUSE).needs(own.actions())
+            CrashChecks.FOLLOW_THE_PLAN).assessed(own -> Assessment.of(Urgency.ACT_NOW, Shared.BLOCKED_BY_REPAIR, summary)
+            .about(all).as(Role.CAUSE).needs(own.actions())
                 .because("The file " + MetadataRepair.BLOCK + " in the metadata log's folder keeps Kafka from starting. Do not "
                     + "remove it by hand: the steps below do that once it is safe."));
     }
@@ -90,7 +91,8 @@ final class EarlierRepairs {
     private Problem done(Event.ProducerIds mark) {
         String what = "someone ran a kraft-audit repair script on the metadata log, some time after "
             + TimeWords.second(mark.at().timestamp());
-        Assessment assessment = Assessment.of(Urgency.OVER, mark, IncidentWords.sentence(what)).at(mark.at().timestamp())
+        Assessment assessment = Assessment.of(Urgency.OVER, RootCause.own(EarlierRepairs.class, mark),
+            IncidentWords.sentence(what)).at(mark.at().timestamp())
             .because("The repair is in leader epoch " + mark.at().epoch() + ".")
             .because("The repair made the most complete replicas the leaders. Kafka may call the first elections after it "
                 + "unclean, but they lose nothing.");
@@ -103,12 +105,12 @@ final class EarlierRepairs {
 
     private Assessment beforeStart() {
         if (!ids(Trace.BLOCKED).isEmpty()) {
-            return Assessment.of(Urgency.ACT_NOW, Trace.BLOCKED, "").as(Role.DETAIL);
+            return Assessment.of(Urgency.ACT_NOW, Shared.BLOCKED_BY_REPAIR, "").as(Role.DETAIL);
         }
         String summary = Nodes.model(analysis).cluster().isUnsettled()
             ? "A repair was begun, and the files do not show it on all the controllers that need it."
             : "The repair is in the metadata log, and no quorum has started from it yet.";
-        return Assessment.of(Urgency.DOWN, Liveness.LOST_TAIL, summary).as(Role.CAUSE).needs(Action.start(nodes.all()));
+        return Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, summary).as(Role.CAUSE).needs(Action.start(nodes.all()));
     }
 
     /** The topics that still have the setting of a repair, and may have allowed unclean election before it. */
@@ -137,8 +139,8 @@ final class EarlierRepairs {
         }
         String what = Names.partitions(partitions.stream()) + Names.verb(partitions.size(), "stays", "stay")
             + " offline, because Kafka has no replica left that it may elect";
-        Object outage = analysis.unplanned().stream().filter(Incident::lasts).<Object>map(incident -> incident).findFirst()
-            .orElse(EarlierRepairs.class);
+        RootCause outage = analysis.unplanned().stream().filter(Incident::lasts).map(RootCause::of).findFirst()
+            .orElse(RootCause.own(EarlierRepairs.class));
         Assessment assessment = Assessment.of(Urgency.DOWN, outage, IncidentWords.sentence(what)).as(Role.CAUSE)
             .affecting(partitions)
             .because("No replica is in sync or eligible, and the last leader is not known."

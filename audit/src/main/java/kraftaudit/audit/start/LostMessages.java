@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.replicas.Outlook;
@@ -85,7 +86,7 @@ final class LostMessages {
         }
         String what = "an earlier capture holds messages that were discarded after a crash, and that may have been acknowledged: "
             + losses.stream().map(LostMessages::range).collect(Collectors.joining("; "));
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE, IncidentWords.sentence(what))
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, new RootCause.OfRule(RULE), IncidentWords.sentence(what))
             .affecting(losses.stream().map(loss -> loss.outlook().name()).toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList()).needs(KEEP_EARLIER);
         return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
@@ -99,8 +100,8 @@ final class LostMessages {
         List<String> names = earlier.stream().map(Replica::partition).distinct().toList();
         String what = "in an earlier capture, batches of " + Names.partitions(names.stream()) + " lie behind a hole in a log. "
             + "A start discards those, so their messages are lost unless another replica had them";
-        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RULE + " hole", IncidentWords.sentence(what)).affecting(names)
-            .shownBy(earlier.stream().map(Replica::place).toList())
+        Assessment assessment = Assessment.of(Urgency.UNCERTAIN, RootCause.own(LostMessages.class, "hole"),
+            IncidentWords.sentence(what)).affecting(names).shownBy(earlier.stream().map(Replica::place).toList())
             .needs(Action.of(Action.Type.FOLLOW_UP, "Keep the earlier capture. It may hold lost messages."));
         return Optional.of(new Problem(RULE, Problem.Effect.NOTE, -1, Where.nowhere(), what, List.of(), Optional.of(assessment)));
     }
@@ -140,7 +141,7 @@ final class LostMessages {
         String what = "committed messages of " + Names.partitions(names.stream()) + " are lost";
         List<String> ranges = losses.stream().map(LostMessages::range).toList();
         String summary = IncidentWords.sentence(what + (ranges.size() <= NAMED ? ": " + String.join("; ", ranges) : ""));
-        Assessment assessment = Assessment.of(Urgency.LOST, RULE + " lost", summary).affecting(names)
+        Assessment assessment = Assessment.of(Urgency.LOST, LostMessages.class, summary).affecting(names)
             .about(losses.stream().map(loss -> loss.witness().broker()).distinct().sorted().toList())
             .shownBy(losses.stream().map(loss -> loss.witness().place()).toList())
             .because(ranges.size() <= NAMED ? List.of() : List.of(String.join("; ", ranges) + "."))

@@ -13,6 +13,7 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
@@ -201,7 +202,8 @@ final class MissingMessages {
         String what = clause.formatted(" of " + Names.partitions(names.stream()));
         String offsets = OffsetWords.all(losses);
         String summary = names.size() <= NAMED ? clause.formatted("") + ": " + offsets : what;
-        Assessment assessment = Assessment.of(urgency, clause, IncidentWords.sentence(summary)).affecting(names)
+        Assessment assessment = Assessment.of(urgency, RootCause.own(MissingMessages.class, clause),
+            IncidentWords.sentence(summary)).affecting(names)
             .about(folders.stream().map(Replica::broker).distinct().sorted().toList())
             .shownBy(folders.stream().map(Replica::place).toList())
             .because(names.size() <= NAMED ? List.of() : List.of("Missing: " + OffsetWords.some(losses) + "."))

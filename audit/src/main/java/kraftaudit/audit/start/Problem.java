@@ -9,6 +9,7 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
@@ -123,8 +124,8 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
     private static Problem of(String rule, Effect effect, int node, Where where, Clause what, List<Action> actions) {
         List<Action> before = effect.forbidsStart() ? List.of(Action.keepDown(List.of(node))) : List.of();
         return new Problem(rule, effect, node, where, what.withPronoun(), Step.of(actions), effect.urgency()
-            .map(urgency -> Assessment.of(urgency, rule + " " + urgency, "").about(List.of(node)).needs(before).needs(actions)),
-            what);
+            .map(urgency -> Assessment.of(urgency, RootCause.own(Problem.class, rule, urgency), "").about(List.of(node))
+                .needs(before).needs(actions)), what);
     }
 
     Problem at(Where other) {
@@ -139,8 +140,8 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
     Problem atNextRestart(Nodes nodes) {
         String summary = IncidentWords.sentence(nodes.name(List.of(node)) + " may still be running, but refuses to start again: "
             + what());
-        return assessed(down -> Assessment.of(Urgency.AT_RISK, rule + " " + Urgency.AT_RISK, summary).about(down.nodes())
-            .because("Either these files were changed after its last start, or it runs with other ones.")
+        return assessed(down -> Assessment.of(Urgency.AT_RISK, RootCause.own(Problem.class, rule, Urgency.AT_RISK), summary)
+            .about(down.nodes()).because("Either these files were changed after its last start, or it runs with other ones.")
             .needs(down.actions()));
     }
 

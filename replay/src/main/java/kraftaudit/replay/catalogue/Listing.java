@@ -21,7 +21,8 @@ import kraftaudit.replay.cluster.Role;
  * @param fix    the advice without the restart
  */
 public record Listing(KnownMessage known, List<Template> logged, List<Template> thrown, List<String> types, List<String> hints,
-    List<String> unless, boolean aboutRequest, String fix, Restart restart) {
+    List<String> unless, boolean aboutRequest, String fix, Restart restart, Optional<String> shows,
+    List<String> traits, List<String> endedBy) {
     private static final Pattern RELEASES = Pattern.compile("(.*\\S) +@(other|[0-9.]*-[0-9.]*)");
 
     /** Which nodes have to restart after the fix. */
@@ -46,7 +47,8 @@ public record Listing(KnownMessage known, List<Template> logged, List<Template> 
             parts(lines, "after", " +"));
         return new Listing(known, templates(lines, "log"), templates(lines, "thrown"), parts(lines, "type", " +"),
             parts(lines, "also", " \\| "), parts(lines, "unless", " +"), text(lines, "about").equals("request"),
-            text(lines, "do"), restart);
+            text(lines, "do"), restart,
+            values(lines, "shows").stream().findFirst(), parts(lines, "is", " +"), parts(lines, "ends", " +"));
     }
 
     private static List<String> values(List<String> lines, String key) {

@@ -1,7 +1,5 @@
 package kraftaudit.replay.nodes;
 
-import java.util.Map;
-import java.util.Set;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.LogEvent;
 
@@ -31,25 +29,10 @@ public enum CauseKind {
     ADMIN_ACTION,
     NOT_SHOWN;
 
-    /** What the entries of the catalogue of messages show. An entry with several possible causes is not here. */
-    private static final Map<CauseKind, Set<String>> MESSAGES = Map.of(
-        KILLED, Set.of("SERVICE_KILLED"),
-        FROZEN, Set.of("GC_PAUSE", "STOOD_STILL"),
-        FILE_LIMIT, Set.of("TOO_MANY_FILES", "FILE_TOO_LARGE"),
-        DISK_FULL, Set.of("DISK_FULL"),
-        DISK_ERROR, Set.of("DISK_ERROR", "READ_ONLY_DISK", "LOG_DIR_ERROR"),
-        OUT_OF_MEMORY, Set.of("OUT_OF_MEMORY", "JVM_OUT_OF_MEMORY", "OOM_KILLED"),
-        CREDENTIAL, Set.of("LOGIN_FAILED", "CLIENT_LOGIN_FAILED", "CERTIFICATE_EXPIRED", "CERTIFICATE_NAME",
-            "CERTIFICATE_NOT_TRUSTED", "NO_PRIVATE_KEY", "BAD_KEYSTORE", "TLS_SELF_TEST_FAILED"),
-        SETTING, Set.of("INVALID_SETTING", "MISSING_SETTING", "DYNAMIC_SETTING_REFUSED", "WRONG_NODE_ID", "WRONG_VOTERS",
-            "NO_CONTROLLERS", "WRONG_LISTENERS", "UNROUTABLE_ADDRESS", "UNROUTABLE_VOTER", "MISSING_JAAS", "ZOOKEEPER_AUTHORIZER",
-            "AUTHORIZER_NOT_READY", "INTERNAL_TOPIC_NOT_CREATED", "IMAGE_MISSES_VARIABLE", "IMAGE_REFUSES_PORT",
-            "IMAGE_REFUSES_SETTINGS", "THREAD_COUNT_REFUSED"));
-
-    /** The cause that an entry of a text log states. Its exception says more than its text. */
+    /** The cause that an entry of a text log states. */
     public static CauseKind of(LogEvent event) {
-        return MESSAGES.entrySet().stream().filter(same -> same.getValue().contains(event.kind())).map(Map.Entry::getKey)
-            .findFirst().orElse(isAboutSettings(event) ? SETTING : NOT_SHOWN);
+        CauseKind stated = Meaning.of(event).cause();
+        return !stated.isShown() && isAboutSettings(event) ? SETTING : stated;
     }
 
     /** Kafka checks many settings, and each check has words of its own. */

@@ -12,6 +12,7 @@ import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Meaning.Trait;
 
 /**
  * Decides when an error in a text log has ended: some node logs, or the metadata log records, that what failed works again.
@@ -22,17 +23,6 @@ public final class Remedies {
     private static final long APPLIED_WITHIN_MS = 1_000;
     /** A call to a controller is given up within this time. */
     private static final long TIMEOUT_MS = 3_000;
-    /** By the id of the error in the catalogue of messages. */
-    private static final Map<String, List<Remedy>> ENDED_BY = Map.of(
-        "NODE_UNREACHABLE", List.of(Remedy.PEER_STARTED),
-        "CLUSTER_ID_REJECTED", List.of(Remedy.PEER_STARTED),
-        "BROKER_FENCED", List.of(Remedy.BROKER_UNFENCED),
-        "HEARTBEAT_FAILED", List.of(Remedy.BROKER_UNFENCED, Remedy.NEW_LEADER),
-        "CONTROLLER_SLOW", List.of(Remedy.BROKER_UNFENCED, Remedy.NEW_LEADER),
-        "NOT_ENOUGH_REPLICAS", List.of(Remedy.ISR_CHANGED, Remedy.BROKER_UNFENCED),
-        "LOGIN_FAILED", List.of(Remedy.CREDENTIAL_STORED, Remedy.PEER_STARTED),
-        "CLIENT_LOGIN_FAILED", List.of(Remedy.CREDENTIAL_STORED));
-    private static final Set<String> NEW_LEADER = Set.of("FOUND_LEADER", "BECAME_ACTIVE", Stalls.LOST_LEAD);
     private static final Set<String> OTHER_SIGNS = Set.of("BROKER_UNFENCED", "ISR_UPDATED", "CREDENTIAL_STORED");
 
     private final TextLogs logs;
@@ -53,7 +43,7 @@ public final class Remedies {
      * @param node one of the logs that this was made with
      */
     public Optional<Remedy> of(NodeLog node, LogEvent error) {
-        return ENDED_BY.getOrDefault(error.kind(), List.of()).stream().filter(remedy -> hasHappened(remedy, node, error))
+        return Meaning.of(error).endedBy().stream().filter(remedy -> hasHappened(remedy, node, error))
             .findFirst();
     }
 
@@ -103,7 +93,7 @@ public final class Remedies {
     }
 
     private boolean hasNewLeader(NodeLog node, long since) {
-        return NEW_LEADER.stream().anyMatch(id -> after(node, id, since).findAny().isPresent());
+        return signs.get(node).stream().anyMatch(event -> Trait.NEW_LEADER.isIn(event) && event.last().millis() > since);
     }
 
     /** The credential can be somebody else's, so the node must have had time to fail again. */
@@ -133,7 +123,7 @@ public final class Remedies {
     }
 
     private static List<LogEvent> signsIn(NodeLog log) {
-        return log.events().stream().filter(event -> NEW_LEADER.contains(event.kind()) || OTHER_SIGNS.contains(event.kind()))
+        return log.events().stream().filter(event -> Trait.NEW_LEADER.isIn(event) || OTHER_SIGNS.contains(event.kind()))
             .toList();
     }
 

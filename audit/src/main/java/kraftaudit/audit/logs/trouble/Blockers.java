@@ -8,6 +8,7 @@ import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.Remedies;
 
 /** Finds the errors that keep a running process from working when its log ends. */
@@ -21,9 +22,6 @@ final class Blockers {
     private static final int LONG_CAMPAIGN = 10;
     /** Each of these has waited for a whole election timeout. */
     private static final int FAILED_PRE_VOTES = 3;
-    /** Why a node may be waiting for the quorum, the most telling first. */
-    private static final List<String> REASONS_TO_WAIT = List.of("DUPLICATE_BROKER", "REGISTRATION_REFUSED", "UNKNOWN_HOST",
-        "RAFT_ERROR", "NODE_UNREACHABLE", "NO_VOTERS", "NO_HIGH_WATERMARK");
 
     private Blockers() {
     }
@@ -42,9 +40,10 @@ final class Blockers {
         if (!blockers.isEmpty()) {
             return blockers;
         }
-        List<String> reasons = startHangs || noLeader ? REASONS_TO_WAIT : List.of();
-        return reasons.stream().map(id -> recent.stream().filter(event -> event.is(id)).toList())
-            .filter(events -> !events.isEmpty()).findFirst().orElseGet(() -> withoutLeader(process, recent));
+        int best = recent.stream().mapToInt(Trait.WAITS::rank).min().orElse(0);
+        List<LogEvent> reasons = recent.stream().filter(event -> Trait.WAITS.isIn(event) && Trait.WAITS.rank(event) == best)
+            .toList();
+        return (startHangs || noLeader) && !reasons.isEmpty() ? reasons : withoutLeader(process, recent);
     }
 
     /** The wait for a high watermark ends a moment after a leader is found. */

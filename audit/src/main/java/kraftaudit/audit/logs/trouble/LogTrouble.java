@@ -31,6 +31,7 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Comeback;
+import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
@@ -52,16 +53,6 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     private static final long LONG_RUN = Duration.ofMinutes(10).toMillis();
     /** No time zone is further behind UTC. */
     private static final long WESTERNMOST = Duration.ofHours(12).toMillis();
-    /** Trouble that a process survives, but that is worth knowing long after, the most serious first. */
-    private static final List<String> SERIOUS = List.of("OOM_KILLED", "SERVICE_KILLED", "OUT_OF_MEMORY", "LOG_DIR_ERROR", "FAULT",
-        "THREAD_DIED", "NATIVE_LIBRARY", "GC_PAUSE", "STOOD_STILL", "ALL_SEGMENTS_DELETED", "LEADER_SENT_DAMAGE",
-        "REPLICATION_FAILED", "DYNAMIC_SETTING_REFUSED", "UNCLEANABLE", "FUTURE_TIMESTAMP");
-    /** Errors that a process survives, but does not get over by itself. */
-    private static final List<String> LASTING = List.of("OUT_OF_MEMORY", "FAULT", "THREAD_DIED", "REPLICATION_FAILED",
-        "UNCLEANABLE", "FUTURE_TIMESTAMP", "NATIVE_LIBRARY", "DYNAMIC_SETTING_REFUSED");
-    /** Messages that say that another node, or the quorum, does not answer. */
-    private static final List<String> ABOUT_PEERS = List.of("NODE_UNREACHABLE", "UNKNOWN_HOST", "HEARTBEAT_FAILED", "RAFT_ERROR",
-        "BROKER_FENCED", "LEADER_RESIGNED", "NOT_ENOUGH_REPLICAS");
 
     public LogTrouble {
         endings = List.copyOf(endings);
@@ -227,7 +218,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             return kind == Kind.DOWN || kind == Kind.BLOCKED || kind == Kind.ONGOING;
         }
         return node.current().filter(process -> process.ending().isEmpty()).filter(process -> events.stream()
-            .anyMatch(event -> LASTING.stream().anyMatch(event::is) && event.last().compareTo(process.first()) >= 0)).isPresent();
+            .anyMatch(event -> Trait.LASTING.isIn(event) && event.last().compareTo(process.first()) >= 0)).isPresent();
     }
 
     /** The trouble of one node, as far as its own log shows it. */
@@ -255,7 +246,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         List<LogEvent> survived = node.events().stream()
             .filter(event -> isSerious(event) || event.role().isFatal() && node.processes().isEmpty())
             .filter(event -> !blockers.contains(event) && !belongsToFailure(node, event))
-            .sorted(Comparator.comparingInt(LogTrouble::rank)).toList();
+            .sorted(Comparator.comparingInt(Trait.SERIOUS::rank)).toList();
         byKind(survived).forEach(same -> found.add(new LogTrouble(Kind.SURVIVED, node, List.of(), same)
             .endedBy(remedies.of(node, same.get(same.size() - 1)))));
         if (blockers.isEmpty()) {
@@ -343,11 +334,6 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return !lines.isEmpty() && lines.stream().allMatch(LogEvent::mayBeForged);
     }
 
-    /** Whether an event is what one expects while another node is down. */
-    public static boolean isAboutPeers(LogEvent event) {
-        return ABOUT_PEERS.stream().anyMatch(event::is);
-    }
-
     private static List<LogTrouble> recent(NodeLog node, Remedies remedies) {
         RecentErrors recent = RecentErrors.of(node);
         List<LogTrouble> found = new ArrayList<>();
@@ -418,11 +404,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     private static boolean isSerious(LogEvent event) {
         boolean unknownFatal = event.known().isEmpty() && event.level() == LogLevel.FATAL;
-        return unknownFatal || event.role() == Role.BLOCKER || SERIOUS.stream().anyMatch(event::is);
-    }
-
-    private static int rank(LogEvent event) {
-        return SERIOUS.stream().filter(event::is).findFirst().map(SERIOUS::indexOf).orElse(SERIOUS.size());
+        return unknownFatal || event.role() == Role.BLOCKER || Trait.SERIOUS.isIn(event);
     }
 
     /** Whether an event is, or is of the same kind as, the cause with which its process ended. */

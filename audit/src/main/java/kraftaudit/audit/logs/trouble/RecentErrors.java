@@ -9,6 +9,8 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogLevel;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.Role;
+import kraftaudit.replay.nodes.Meaning;
+import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.Remedies;
 
 /** The errors of a process that has no ending, as they stand when its log ends. */
@@ -23,11 +25,6 @@ final class RecentErrors {
     /** Nodes retry each other every few seconds. */
     private static final long LONGEST_SILENCE_OF_PEERS = Duration.ofSeconds(15).toMillis();
     private static final long UNRECOGNIZED_WITHIN = Duration.ofHours(1).toMillis();
-    /** Routine when they happen once. */
-    private static final List<String> REFUSALS = List.of("CLIENT_LOGIN_FAILED", "DENIED");
-    /** Each of these is an event of its own, and no state that goes on. */
-    private static final List<String> SINGLE = List.of("TRUNCATED_BELOW_HIGH_WATERMARK", "UNCLEAN_ELECTION", "STRAY_FOLDER",
-        "CORRUPT_SEGMENT");
 
     private final List<LogEvent> events;
     private final long end;
@@ -51,15 +48,15 @@ final class RecentErrors {
     List<List<LogEvent>> ongoing(NodeLog node, Remedies remedies) {
         List<LogEvent> candidates = events.stream().filter(event -> end - event.last().millis() <= LONGEST_SILENCE)
             .filter(event -> !isStaleAboutPeer(event) || remedies.isStillFenced(node, event))
-            .filter(event -> event.known().isPresent() && event.role() == Role.TROUBLE || REFUSALS.contains(event.kind()))
-            .filter(event -> !SINGLE.contains(event.kind()) && remedies.of(node, event).isEmpty()).toList();
+            .filter(event -> event.known().isPresent() && event.role() == Role.TROUBLE || Meaning.of(event).is(Trait.REFUSAL))
+            .filter(event -> !Meaning.of(event).is(Trait.SINGLE) && remedies.of(node, event).isEmpty()).toList();
         return LogTrouble.byKind(candidates).stream()
             .filter(same -> goesOn(same) || remedies.isStillFenced(node, same.get(same.size() - 1)))
             .sorted(Comparator.comparingLong(RecentErrors::count).reversed()).toList();
     }
 
     private boolean isStaleAboutPeer(LogEvent event) {
-        return LogTrouble.isAboutPeers(event) && end - event.last().millis() > LONGEST_SILENCE_OF_PEERS;
+        return Trait.ABOUT_PEER.isIn(event) && end - event.last().millis() > LONGEST_SILENCE_OF_PEERS;
     }
 
     private boolean goesOn(List<LogEvent> same) {

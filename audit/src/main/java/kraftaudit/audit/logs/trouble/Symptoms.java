@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kraftaudit.replay.cluster.LogEvent;
+import kraftaudit.replay.nodes.Meaning;
+import kraftaudit.replay.nodes.Meaning.Trait;
 
 /** Decides which repeated errors are to be expected while some nodes are away. */
 public record Symptoms(Set<Integer> away) {
-    /** Errors that no outage of another node brings about. */
-    private static final Set<String> UNRELATED = Set.of("CLIENT_LOGIN_FAILED", "DENIED", "OLD_CLIENT", "WRONG_PROTOCOL",
-        "TIERING_FAILED", "NO_TOPIC_ID", "THREAD_COUNT_REFUSED");
-
     public Symptoms {
         away = Set.copyOf(away);
     }
@@ -25,7 +23,7 @@ public record Symptoms(Set<Integer> away) {
     /** Whether some outage could bring it about. */
     public static boolean canBe(LogTrouble trouble) {
         return trouble.kind() == LogTrouble.Kind.ONGOING && !trouble.events().isEmpty()
-            && !UNRELATED.contains(trouble.events().get(0).kind());
+            && !Meaning.of(trouble.events().get(0)).is(Trait.UNRELATED);
     }
 
     /** An error about a certain node only follows if that node is away, or the one that logs it. */
@@ -38,7 +36,7 @@ public record Symptoms(Set<Integer> away) {
     }
 
     private boolean isAboutNobodyElse(LogEvent event) {
-        return event.peer().filter(any -> LogTrouble.isAboutPeers(event)).stream()
+        return event.peer().filter(any -> Trait.ABOUT_PEER.isIn(event)).stream()
             .allMatch(peer -> away.stream().map(String::valueOf).anyMatch(peer::equals));
     }
 }

@@ -1,0 +1,46 @@
+package kraftaudit.audit.advice;
+
+import java.util.List;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.replay.health.Incident;
+
+/** What a finding goes back to. Assessments that have a root cause in common become one diagnosis. */
+public sealed interface RootCause {
+    /** States of the cluster that several rules notice. */
+    enum Shared implements RootCause {
+        /** Nodes are down together, and the quorum is with them. */
+        NODES_DOWN,
+        FAILED_ELECTIONS,
+        VOTER_WITH_NEW_DISK,
+        SPLIT,
+        BEGUN_RECOVERY,
+        BLOCKED_BY_REPAIR,
+        OVERTAKEN_REPAIR,
+        /** Only the operator can tell, so the headline asks. */
+        RUNNING_OR_CRASHED
+    }
+
+    /** All findings of a rule that bring no root cause of their own. */
+    record OfRule(String id) implements RootCause {
+    }
+
+    /** An incident as a whole. */
+    record OfIncident(Incident incident) implements RootCause {
+    }
+
+    /** The messages that an incident has cost, or may cost. They are a diagnosis apart for each urgency. */
+    record LossIn(Incident incident, Urgency urgency) implements RootCause {
+    }
+
+    /** What one class reports, as far as it has equal traits. Only that class looks at them. */
+    record Own(Class<?> reporter, List<Object> traits) implements RootCause {
+    }
+
+    static RootCause own(Class<?> reporter, Object... traits) {
+        return new Own(reporter, List.of(traits));
+    }
+
+    static RootCause of(Incident incident) {
+        return new OfIncident(incident);
+    }
+}
