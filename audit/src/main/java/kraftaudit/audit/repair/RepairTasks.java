@@ -27,6 +27,8 @@ import kraftaudit.replay.crash.Step;
 /** The calls of the repair program for the steps of a repair, one for each log directory. */
 final class RepairTasks implements RepairSteps.Calls {
     private static final Content NO_SEGMENT = new Content(SegmentHeaders.name(0, ".log"), 0, 0);
+    /** With the longest names, their entries just fit into 1 MiB of arguments. A much longer command also crashes dash. */
+    private static final int PARTITIONS_IN_CALL = 2000;
 
     private final Analysis analysis;
     private final RestartModel model;
@@ -118,8 +120,13 @@ final class RepairTasks implements RepairSteps.Calls {
             List<Step> own = Stream.concat(edits.stream(), repair.rescues().stream()).filter(step -> step.node() == id).toList();
             analysis.replicas().node(id).filter(any -> !examined.isEmpty()).ifPresent(node -> node.node().disks().stream()
                 .filter(disk -> disk.meta().isPresent() || !disk.contents().folders().isEmpty())
-                .map(disk -> holds(node, disk, new CopiedDisk(disk, own).entries(examined, repair.batch().elections().keySet())))
-                .forEach(tasks::add));
+                .forEach(disk -> {
+                    CopiedDisk copied = new CopiedDisk(disk, own);
+                    for (int from = 0; from < examined.size(); from += PARTITIONS_IN_CALL) {
+                        List<String> some = examined.subList(from, Math.min(from + PARTITIONS_IN_CALL, examined.size()));
+                        tasks.add(holds(node, disk, copied.entries(some, repair.batch().elections().keySet())));
+                    }
+                }));
         }
         return tasks;
     }
