@@ -44,7 +44,7 @@ public record Content(String name, long length, long checksum) {
 
     /** Whether Kafka loads a file of this name from a metadata log's folder. It builds the others again, or ignores them. */
     public static boolean belongsToLog(String name) {
-        return name.matches("0[0-9]{19}(\\.log|-[0-9]{10}\\.checkpoint)");
+        return name.matches("0[0-9]{19}(\\.log|\\.log\\.swap|-[0-9]{10}\\.checkpoint)");
     }
 
     static Content parse(String word) {

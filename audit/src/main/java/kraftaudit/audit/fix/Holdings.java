@@ -25,6 +25,8 @@ import kraftaudit.reader.node.FolderName;
  */
 public final class Holdings {
     public static final List<String> SMALL_FILES = List.of("partition.metadata", "leader-epoch-checkpoint");
+    /** In place of the sum of a file that is not there. */
+    public static final String ABSENT = "gone";
     private static final String SWAP = ".log.swap";
 
     private Holdings() {
@@ -62,7 +64,7 @@ public final class Holdings {
             String name = words.next();
             if (kind.equals("file")) {
                 Path file = directory.resolve(name);
-                mustMatch(words.next(), Files.exists(file) ? sum(file) : "gone", name);
+                mustMatch(words.next(), Files.exists(file) ? sum(file) : ABSENT, name);
             } else {
                 partitions.add(FolderName.parse(name).orElseThrow().partition());
             }

@@ -20,6 +20,10 @@ import kraftaudit.replay.crash.Step;
 
 /** Describes the replicas in the copy of one log directory for {@link Holdings}, with as much as the copy shows. */
 final class CopiedDisk {
+    /** The files of a log directory that decide how Kafka loads its replicas. */
+    private static final List<String> DECISIVE = List.of(".kafka_cleanshutdown", "cleaner-offset-checkpoint",
+        "log-start-offset-checkpoint", "recovery-point-offset-checkpoint", "replication-offset-checkpoint");
+
     private final Disk disk;
     private final Set<String> edited;
     private final Set<String> cut;
@@ -40,9 +44,9 @@ final class CopiedDisk {
         Map<String, List<PartitionFolder>> folders = disk.contents().folders().stream()
             .collect(Collectors.groupingBy(folder -> folder.name().partition()));
         List<String> entries = new ArrayList<>();
-        disk.files().stream().filter(file -> file.kind() == FileKind.BROKER_CHECKPOINT || file.kind() == FileKind.CLEAN_SHUTDOWN)
-            .filter(file -> !edited.contains(place(file.ownName())))
-            .forEach(file -> entries.add(Task.call("file", file.ownName(), sum(file.path()))));
+        DECISIVE.stream().filter(name -> !edited.contains(place(name))).forEach(name -> entries.add(Task.call("file", name,
+            disk.files().stream().filter(file -> file.ownName().equals(name)).findFirst().map(file -> sum(file.path()))
+                .orElse(Holdings.ABSENT))));
         for (String partition : partitions) {
             if (edited.contains(place(partition))) {
                 entries.add(unchecked(partition));

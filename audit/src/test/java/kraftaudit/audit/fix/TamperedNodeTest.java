@@ -31,6 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes, adds or removes a file of a node, or of what it has saved, before any of the calls that the plan makes there. */
 @DisabledOnOs(OS.WINDOWS)
@@ -81,6 +82,20 @@ class TamperedNodeTest {
         Files.move(replica, folder.resolve("not-copied"));
         List<List<String>> calls = plan("fix", "node2");
         assertTrue(follow(node("as-copied"), calls, -1, new Random(0)));
+        assertFalse(follow(machine, calls, -1, new Random(0)));
+    }
+
+    /** Kafka would skip its recovery, delete the first segments, or swap a part of the metadata log. */
+    @ParameterizedTest
+    @ValueSource(strings = {".kafka_cleanshutdown", "log-start-offset-checkpoint",
+        MetadataRepair.FOLDER + "/00000000000000000000.log.swap"})
+    void aFileThatTheCopyLackedStopsTheProgram(String name) throws IOException {
+        unpack("two-half-replicas");
+        Files.deleteIfExists(folder.resolve("nodes/node2/data").resolve(name));
+        List<List<String>> calls = plan("fix", "node2");
+        assertTrue(follow(node("as-copied"), calls, -1, new Random(0)));
+        Path machine = node("whole");
+        Files.writeString(machine.resolve("data").resolve(name), "0\n0\n");
         assertFalse(follow(machine, calls, -1, new Random(0)));
     }
 
