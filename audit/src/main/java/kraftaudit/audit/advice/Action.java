@@ -197,10 +197,15 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
             separate);
     }
 
+    /** Whether it starts or restarts its nodes. */
+    public boolean starts() {
+        return type.precondition() == Precondition.MAY_START || type == Type.RESTART_WITH_SETTING
+            || purpose == Purpose.Simple.MIGRATION || purpose == Purpose.Simple.NEW_REGISTRATION;
+    }
+
     /** What it does to the cluster, for the gate. */
     public List<Step> effects() {
-        Stream<Step> starts = type.precondition() == Precondition.MAY_START ? nodes.stream().map(Step.Start::new)
-            : Stream.empty();
+        Stream<Step> starts = starts() ? nodes.stream().map(Step.Start::new) : Stream.empty();
         return Stream.concat(tasks.stream().flatMap(task -> task.effects().stream()), starts).toList();
     }
 

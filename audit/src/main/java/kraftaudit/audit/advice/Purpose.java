@@ -23,7 +23,11 @@ public sealed interface Purpose {
         QUORUM_STATE,
         LEADER_EPOCHS,
         FAILED_DIRECTORY,
-        MISSED_VOTERS
+        MISSED_VOTERS,
+        /** Restart nodes for the next phase of the migration from ZooKeeper. */
+        MIGRATION,
+        /** Start former controllers once, so that they register with their new release. */
+        NEW_REGISTRATION
     }
 
     /**

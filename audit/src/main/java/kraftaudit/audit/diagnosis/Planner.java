@@ -167,11 +167,17 @@ final class Planner {
     /** The action with only the nodes for which it makes sense; empty if there are none. */
     private Optional<Action> possible(Action action) {
         return switch (action.type().precondition()) {
-            case NONE -> action.type() == Type.KEEP_DOWN ? only(action, node -> !held.contains(node)) : Optional.of(action);
+            case NONE -> action.type() == Type.KEEP_DOWN ? only(action, node -> !held.contains(node))
+                : Optional.of(action).filter(any -> !startsHeldNode(action));
             case MAY_START -> only(action, node -> mayStart(action, node));
             case QUORUM_LEADER -> Optional.of(action).filter(any -> quorumWorks && (action.type() != Type.WAIT
                 || Stream.concat(nodesOf(Type.START), nodesOf(Type.KEEP_DOWN)).noneMatch(held::contains)));
         };
+    }
+
+    /** If the copies do not name the nodes of such an action, it can be any. */
+    private boolean startsHeldNode(Action action) {
+        return action.starts() && !Collections.disjoint(held, action.nodes().isEmpty() ? nodes.all() : action.nodes());
     }
 
     private boolean mayStart(Action action, int node) {

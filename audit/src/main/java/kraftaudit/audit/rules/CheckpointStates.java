@@ -114,7 +114,10 @@ final class CheckpointStates {
     }
 
     private static Assessment repair(Analysis analysis, CheckpointCheck.Result wrong, Optional<CheckpointFacts> right) {
-        String node = Copies.owners(analysis, List.of(wrong.withLog().checkpoint().copy()));
+        String copy = wrong.withLog().checkpoint().copy();
+        String node = Copies.owners(analysis, List.of(copy));
+        List<Integer> ids = analysis.cluster().copies().stream().filter(any -> any.id().name().equals(copy))
+            .flatMapToInt(any -> any.id().nodeId().stream()).boxed().toList();
         String source = right.map(facts -> facts.id() + ".checkpoint from " + Copies.owners(analysis, List.of(facts.copy())))
             .orElse("the newest checkpoint of a node with correct metadata");
         return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The metadata checkpoint of " + node + " is wrong.")
@@ -123,9 +126,10 @@ final class CheckpointStates {
             .needs(Stream.of("Stop Kafka on " + node + ", and back up its __cluster_metadata-0 folder.",
                 "In that folder, keep 00000000000000000000-0000000000.checkpoint if it exists. Move all other *.checkpoint "
                     + "files out of the log directory.",
-                "Copy " + source + " into the __cluster_metadata-0 folder of " + node + ".",
-                "Start Kafka on " + node + " again. If a broker has the same wrong metadata, repeat these steps there.")
-                .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList());
+                "Copy " + source + " into the __cluster_metadata-0 folder of " + node + ".")
+                .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList())
+            .needs(Action.of(Action.Type.RESTART, ids,
+                "Start Kafka again. If a broker has the same wrong metadata, repeat these steps there."));
     }
 
     // ---- with each other ----

@@ -14,7 +14,9 @@ import kraftaudit.audit.Registrations;
 import kraftaudit.audit.advice.AclWords;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
+import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.release.Behaviour;
 import kraftaudit.audit.settings.Acceptance;
 import kraftaudit.audit.settings.ClusterSettings;
@@ -181,7 +183,7 @@ public final class UpgradeChecks {
             return;
         }
         Type type = migration.phase() == Migration.Phase.NOT_ENABLED ? Type.HOLD : Type.FOLLOW_UP;
-        Action next = Action.of(type, switch (migration.phase()) {
+        Action step = Action.of(type, switch (migration.phase()) {
             case NOT_ENABLED -> "Do not start any broker in KRaft mode, because it would abandon its partition folders. To begin "
                 + "the migration again, stop the controllers and move their log directories away. Then format them, and start "
                 + "them with zookeeper.metadata.migration.enable=true and zookeeper.connect.";
@@ -193,6 +195,9 @@ public final class UpgradeChecks {
             default -> "Restart the controllers one by one without their migration and ZooKeeper settings. After that there is "
                 + "no way back to ZooKeeper.";
         });
+        List<Integer> restarted = migration.phase() == Migration.Phase.NOT_FINALISED ? Nodes.of(analysis).quorum().voters()
+            : migration.awaited();
+        Action next = type == Type.HOLD ? step : step.on(restarted).about(Purpose.Simple.MIGRATION);
         if (asked && !Behaviour.HAS_ZOOKEEPER_MODE.isIn(release)) {
             blocks("Kafka " + release + " cannot start before the migration from ZooKeeper is finalised", next);
         }
@@ -311,7 +316,7 @@ public final class UpgradeChecks {
             && voters.filter(set -> !set.hasId(node.node())).isPresent()).forEach(node -> blocks(node.subject()
                 + " is not a voter, and its registration allows no metadata.version above "
                 + MetadataVersions.shown(supported(node)),
-                Action.of(Type.FOLLOW_UP, "Start a controller with that node id once on the new release, "
-                    + "as an observer, so that it registers again.")));
+                Action.of(Type.FOLLOW_UP, List.of(node.node()), "Start a controller with that node id once on the new release, "
+                    + "as an observer, so that it registers again.").about(Purpose.Simple.NEW_REGISTRATION)));
     }
 }

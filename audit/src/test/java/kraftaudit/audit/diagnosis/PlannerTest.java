@@ -2,6 +2,7 @@ package kraftaudit.audit.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import kraftaudit.audit.advice.Action;
@@ -9,7 +10,9 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.Planned;
 import kraftaudit.replay.crash.Liveness;
+import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,23 @@ class PlannerTest {
     @Test
     void taskThatTwoFindingsAskForIsDoneOnce() {
         assertEquals(List.of(List.of(1)), nodesOf(Type.REPAIR_FILES, repair(1, "One."), repair(1, "Other.")));
+    }
+
+    @Test
+    void followUpThatRestartsNodesIsAStartLikeAnyOther() {
+        Action unnamed = Action.of(Type.FOLLOW_UP, "Restart them.").about(Purpose.Simple.MIGRATION);
+        Action restart = unnamed.on(List.of(2));
+        assertEquals(List.of(new Step.Start(2)), restart.effects());
+        assertEquals(List.of(List.of(2)), nodesOf(Type.FOLLOW_UP, restart, Action.of(Type.HOLD, List.of(3), "Wait.")));
+        assertEquals(List.of(), nodesOf(Type.FOLLOW_UP, restart, Action.of(Type.HOLD, List.of(2), "Wait.")));
+        assertEquals(List.of(), nodesOf(Type.FOLLOW_UP, unnamed, Action.of(Type.HOLD, List.of(3), "Wait.")));
+    }
+
+    @Test
+    void theGateSeesTheRestartsOfAMigrationAndOfAWrongCheckpoint() throws Exception {
+        assertEquals(List.of(new Step.Start(11), new Step.Start(12)),
+            Planned.of(Path.of("src/test/captures/migration-2-dual-write")).effects(Step.Start.class));
+        assertEquals(List.of(new Step.Start(1)), Planned.of(Path.of("../samples/wrong-checkpoint")).effects(Step.Start.class));
     }
 
     @Test
