@@ -53,6 +53,11 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
 
     /** The answers of an audit. */
     public static Answers of(AuditReport report) {
+        return of(report, false);
+    }
+
+    /** @param nameIsTaken whether an earlier plan has the folder {@code fix}, so that the commands must name another one */
+    public static Answers of(AuditReport report, boolean nameIsTaken) {
         boolean alone = report.clusters().size() == 1;
         List<ClusterAnswers> clusters = new ArrayList<>();
         List<Recovery> recoveries = new ArrayList<>();
@@ -69,7 +74,7 @@ public record Answers(String headline, Optional<Severity> worst, List<ClusterAns
             doubts.put(cluster, Doubts.of(cluster, doubts.isEmpty() ? report.findings() : List.of(), recovery,
                 answers.lastChange()));
         }
-        Triage triage = Diagnoser.of(report, doubts::get);
+        Triage triage = Diagnoser.of(report, doubts::get, nameIsTaken);
         List<Reformatted> reformatted = Reformatted.among(report.clusters().stream().map(ClusterReport::cluster).toList());
         for (int i = 0; i < clusters.size(); i++) {
             clusters.set(i, clusters.get(i).under(triage, report.clusters().get(i), recoveries.get(i), reformatted));

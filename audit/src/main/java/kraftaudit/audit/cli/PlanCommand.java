@@ -76,7 +76,7 @@ final class PlanCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage {
         AuditReport report = Rules.check(capture);
-        Answers answers = Answers.of(report);
+        Answers answers = Answers.of(report, folder.filter(PlanFolder::followsAnother).isPresent());
         Optional<Request> recovery = report.hasDefect() ? Optional.empty() : recovery(report, answers.triage());
         if (recovery.isPresent() && (folder.isPresent() || format.format() == FormatOption.Format.TEXT)) {
             return recover(answers, Planner.plan(capture, recovery.get()));

@@ -14,11 +14,11 @@ import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Attachment;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.diagnosis.Diagnoser;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RepairSteps;
-import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.start.OffsetTable;
@@ -78,9 +78,14 @@ final class PlanFolder {
         }
     }
 
+    /** Whether the folder of an earlier plan lies beside this one, under the usual name. */
+    static boolean followsAnother(Path folder) {
+        return !folder.endsWith(Script.FOLDER) && Files.exists(folder.resolveSibling(Script.FOLDER).resolve(Script.NAME));
+    }
+
     /** The printed commands name the folder, and could otherwise run the script of an earlier plan. */
     static String written(Path folder, AuditReport report, Answers answers) {
-        String name = Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList());
+        String name = Diagnoser.folder(report, answers.triage(), followsAnother(folder));
         boolean otherName = answers.triage().script().isPresent() && !folder.endsWith(name);
         return "Written to " + folder + ". Follow " + folder.resolve("PLAN.md") + ", step by step."
             + (otherName ? " Its commands call this folder " + name + ", so copy it to the nodes under that name." : "");

@@ -1,7 +1,9 @@
 package kraftaudit.audit.diagnosis;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
 import kraftaudit.audit.Diagnosis;
@@ -32,27 +35,50 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.crash.Step;
 import kraftaudit.replay.nodes.NodeEnd;
 
 /** Makes the diagnoses and the plan for a report. */
 public final class Diagnoser {
     private final AuditReport report;
+    private final String folder;
     private final List<PlanStep> steps = new ArrayList<>();
     private final Map<String, List<Task>> tasks = new LinkedHashMap<>();
     private final Set<Attachment> files = new LinkedHashSet<>();
     private final Map<String, List<Step>> effects = new HashMap<>();
     private final Map<String, List<Integer>> newVoters = new HashMap<>();
 
-    private Diagnoser(AuditReport report) {
+    private Diagnoser(AuditReport report, String folder) {
         this.report = report;
+        this.folder = folder;
     }
 
-    /** @param further for each cluster, what has to be said or done although it breaks no rule */
-    public static Triage of(AuditReport report, Function<ClusterReport, List<Assessment>> further) {
+    /**
+     * @param further     for each cluster, what has to be said or done although it breaks no rule
+     * @param nameIsTaken whether an earlier plan is known to have the usual name for its folder
+     */
+    public static Triage of(AuditReport report, Function<ClusterReport, List<Assessment>> further, boolean nameIsTaken) {
         Grouping grouping = new Grouping(report);
         report.clusters().forEach(cluster -> further.apply(cluster).forEach(assessment -> grouping.add(cluster, assessment)));
-        return new Diagnoser(report).triage(grouping.ranked(), grouping.notes());
+        List<Group> groups = grouping.ranked();
+        Triage usual = new Diagnoser(report, Script.FOLDER).triage(groups, grouping.notes());
+        String folder = folder(report, usual, nameIsTaken);
+        return folder.equals(Script.FOLDER) ? usual : new Diagnoser(report, folder).triage(groups, grouping.notes());
+    }
+
+    /**
+     * What the commands of a plan call the folder of its script. After an earlier plan, the name is a checksum of the options and
+     * of the script, which has those of the files beside it.
+     */
+    public static String folder(AuditReport report, Triage triage, boolean nameIsTaken) {
+        List<CaptureHistory> clusters = report.clusters().stream().map(ClusterReport::cluster).toList();
+        if (triage.script().isEmpty() || !nameIsTaken && !Traces.showEarlierPlan(clusters)) {
+            return Script.FOLDER;
+        }
+        CRC32C digest = new CRC32C();
+        digest.update((triage.script().get() + clusters.get(0).options()).getBytes(StandardCharsets.UTF_8));
+        return Script.FOLDER + "-" + HexFormat.of().toHexDigits((int) digest.getValue());
     }
 
     private Triage triage(List<Group> groups, List<Finding> notes) {
@@ -121,8 +147,7 @@ public final class Diagnoser {
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
             several ? "Cluster " + name + ": " : "", steps.size() + 1, new StepWords.Commands(analysis.upgrade(),
-                Pods.of(analysis), Traces.folder(report.clusters().stream().map(ClusterReport::cluster).toList()),
-                ClusterEnd.of(analysis).in(NodeEnd.State.STARTING)));
+                Pods.of(analysis), folder, ClusterEnd.of(analysis).in(NodeEnd.State.STARTING)));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         newVoters.put(cluster.clusterId(), plan.newVoters());

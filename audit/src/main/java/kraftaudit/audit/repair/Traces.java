@@ -1,27 +1,17 @@
 package kraftaudit.audit.repair;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
-import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.replicas.BrokerCopy;
-import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
+import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
-import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.crash.ClusterAtEnd.Trace;
 import kraftaudit.replay.crash.RepairBatch;
@@ -60,7 +50,9 @@ public final class Traces {
     /** Whether a log ends as {@code recover} wrote it, and no copy shows that a quorum has started from there. */
     private static boolean endsWithRecovery(CaptureHistory cluster, CopyHistory copy) {
         List<EpochSpan> spans = copy.epochs();
-        if (spans.isEmpty() || RepairBatch.endsLogOf(copy)) {
+        if (hasOnlyNewEpoch(cluster, copy)) {
+            return true;
+        } else if (spans.isEmpty() || RepairBatch.endsLogOf(copy)) {
             return false;
         }
         EpochSpan last = spans.get(spans.size() - 1);
@@ -74,6 +66,17 @@ public final class Traces {
         boolean hadLeader = copy.state().events().only(Event.LeaderChange.class).anyMatch(led -> led.at().epoch() == epoch);
         return leaps && written && !hadLeader
             && cluster.copies().stream().allMatch(any -> any.held().lastEpoch().orElse(-1) <= epoch);
+    }
+
+    /**
+     * A static quorum that has lost nothing gets no record, only a quorum-state far above every log. Kafka can get as far by
+     * campaigning, but then it has written a leader-epoch-checkpoint, which a recovery does not.
+     */
+    private static boolean hasOnlyNewEpoch(CaptureHistory cluster, CopyHistory copy) {
+        long logs = cluster.copies().stream().mapToInt(any -> any.held().lastEpoch().orElse(0)).max().orElse(0);
+        return copy.scan().leaderEpochs().isEmpty() && copy.scan().quorumState().flatMap(FileReading::value)
+            .filter(state -> state.leaderId().isEmpty() && state.votedId().isEmpty())
+            .filter(state -> state.leaderEpoch() >= logs + SeenLimits.EPOCH_MARGIN).isPresent();
     }
 
     private static Stream<Event.ProducerIds> ownRecords(CopyHistory copy) {
@@ -91,42 +94,9 @@ public final class Traces {
         return start;
     }
 
-    /** What a plan calls its folder. After an earlier repair, the nodes may still have the folder of that one. */
-    public static String folder(List<CaptureHistory> clusters) {
-        boolean anyTrace = clusters.stream().flatMap(cluster -> cluster.copies().stream())
+    /** Whether the copies show an earlier repair or recovery, whose folder the nodes may still have. */
+    public static boolean showEarlierPlan(List<CaptureHistory> clusters) {
+        return clusters.stream().flatMap(cluster -> cluster.copies().stream())
             .anyMatch(copy -> ownRecords(copy).findAny().isPresent() || BrokerCopy.isBlocked(copy));
-        if (!anyTrace) {
-            return Script.FOLDER;
-        }
-        CRC32C digest = new CRC32C();
-        clusters.stream().flatMap(Traces::state).sorted()
-            .forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
-        return Script.FOLDER + "-" + HexFormat.of().toHexDigits((int) digest.getValue());
-    }
-
-    /** Partitions and options change a plan too, while the metadata logs stay the same. */
-    private static Stream<String> state(CaptureHistory cluster) {
-        Stream<String> ends = cluster.copies().stream().map(copy -> copy.id().name() + " " + copy.held().lastEpoch());
-        Stream<String> files = Stream.concat(cluster.copies().stream().flatMap(copy -> files(copy.id(), copy.scan())),
-            cluster.others().stream().flatMap(other -> files(other.id(), other.scan())));
-        return Stream.concat(Stream.of(cluster.options().toString()), Stream.concat(ends, files));
-    }
-
-    private static Stream<String> files(CopyId copy, DirectoryScan scan) {
-        return scan.directory().files().stream()
-            .map(file -> copy.name() + " " + file.ownName() + " " + file.length() + " " + segmentLengths(file.path()));
-    }
-
-    private static List<String> segmentLengths(Path folder) {
-        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
-            List<String> lengths = new ArrayList<>();
-            for (Path segment : files.filter(file -> file.toString().endsWith(".log")).sorted().toList()) {
-                lengths.add(segment.getFileName() + " " + Files.size(segment));
-            }
-            return lengths;
-        } catch (IOException | UncheckedIOException unreadable) {
-            // The audit reports such a folder, and its plan uses nothing of it.
-            return List.of();
-        }
     }
 }

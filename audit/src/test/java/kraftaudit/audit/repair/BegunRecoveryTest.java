@@ -1,6 +1,8 @@
 package kraftaudit.audit.repair;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
@@ -11,6 +13,8 @@ import java.util.List;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.written.Samples;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +46,25 @@ class BegunRecoveryTest {
         }
         assertTrue(Files.readString(recover(copies, option, "again").resolve("fix.sh")).contains("place_log"),
             "a new recovery takes the place of one whose folder is lost");
+    }
+
+    @Test
+    void aStaticRecoveryThatAddsNoRecordIsKnownByItsEpoch() throws Exception {
+        Path copies = folder.resolve("copies");
+        Samples.copy(Path.of("../samples/static-3.9"), copies);
+        Path recovered = recover(copies, "--stopped", "recovered");
+        Path log = copies.resolve("node2/" + LOG);
+        Files.copy(recovered.resolve("node2/" + LOG + "/quorum-state"), log.resolve("quorum-state"), REPLACE_EXISTING);
+        assertFalse(Planned.stopped(copies).types().contains(Type.HOLD), "Kafka's own folder after many elections");
+        Files.move(log, folder.resolve("old"));
+        Files.move(recovered.resolve("node2/" + LOG), log);
+        for (int blocks = 0; blocks < 2; blocks++) {
+            Planned planned = Planned.stopped(copies);
+            assertEquals(List.of(2), planned.first().nodes());
+            assertEquals(Type.HOLD, planned.types().get(0));
+            assertEquals(List.of(), planned.effects(Step.class));
+            Files.writeString(log.resolve("0-REPAIR-IN-PROGRESS.log"), "");
+        }
     }
 
     private Path recover(Path copies, String option, String name) {

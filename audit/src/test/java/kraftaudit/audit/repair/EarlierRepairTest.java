@@ -161,6 +161,20 @@ class EarlierRepairTest {
         assertEquals(names.size(), Set.copyOf(names).size(), names::toString);
     }
 
+    @Test
+    void aPlanBesideAnEarlierOneNamesAnotherFolderAlthoughTheCopiesShowNoRepair() throws Exception {
+        Path copies = Planned.unpack("swap-file", folder.resolve("copies"));
+        PrintWriter nowhere = new PrintWriter(new StringWriter());
+        List<String> called = new ArrayList<>();
+        for (String name : List.of("fix", "second")) {
+            String[] arguments = {"plan", "--stopped", "-o", folder + "/" + name, copies.toString()};
+            CommandLineTool.run(arguments, nowhere, nowhere);
+            Pattern.compile("sh (\\S+)/fix\\.sh").matcher(Files.readString(folder.resolve(name + "/PLAN.md"))).results()
+                .map(found -> found.group(1)).distinct().forEach(called::add);
+        }
+        assertTrue(String.join(" ", called).matches("fix fix-[0-9a-f]{8}"), called::toString);
+    }
+
     private static String folderOf(Planned planned) {
         return planned.triage().plan().stream().flatMap(step -> step.commands().stream())
             .flatMap(command -> Pattern.compile("fix-\\w+").matcher(command).results()).findFirst().orElseThrow().group();
