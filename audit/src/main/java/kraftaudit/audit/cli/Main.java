@@ -3,6 +3,7 @@ package kraftaudit.audit.cli;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import kraftaudit.audit.process.Preloader;
 import kraftaudit.audit.process.StandardOutput;
 
 /** Entry point of the command line: the only place that knows the process's streams and ends it. */
@@ -15,6 +16,7 @@ public final class Main {
         // No option needs picocli's converters for these types, or a generated class for reflection. Both slow the start.
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         System.setProperty("sun.reflect.inflationThreshold", "1000");
+        Preloader.startIfUseful(args);
         PrintWriter err = new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), false);
         StandardOutput out = new StandardOutput();
         int code = CommandLineTool.run(args, out, err, Terminal.ofProcess());

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.regex.Pattern;
+import kraftaudit.reader.text.Phrases;
 
 /** Recognises files with settings that are not named like them, such as Compose files and manifests. */
 final class SettingsByContent {
@@ -15,9 +17,10 @@ final class SettingsByContent {
     private static final int BEGINNING = 1 << 16;
     private static final Pattern YAML_OR_JSON = Pattern.compile("(?is).*\\.(ya?ml|json)");
     private static final Pattern DOCUMENT = Pattern.compile("(?is)\\._.*|.*\\.(html?|md|rst|adoc|java|scala|py|jar|class)");
-    private static final Pattern IN_STRUCTURE = Pattern.compile("KAFKA_(CFG_)?(PROCESS_ROLES|NODE_ID|(ADVERTISED_)?LISTENERS)\\b"
-        + "|kafka-server-start|(?m:^(services|data):)(?s:.{0,4000}?)KAFKA_"
-        + "|process\\.roles *+=|image\"?: *+\\S{0,200}kafka|kind: *+[\"']?Kafka(NodePool)?\\b");
+    private static final Phrases IN_STRUCTURE = new Phrases(Map.of("kafka-server-start", "", "process.roles", " *+=",
+        "KAFKA_", "(CFG_)?(PROCESS_ROLES|NODE_ID|(ADVERTISED_)?LISTENERS)\\b",
+        "services:", "(?ms)(?<=^services:).{0,4000}?KAFKA_", "data:", "(?ms)(?<=^data:).{0,4000}?KAFKA_",
+        "image", "\"?: *+\\S{0,200}kafka", "kind:", " *+[\"']?Kafka(NodePool)?\\b"));
     private static final Pattern IN_TEXT =
         Pattern.compile("(?m)^[ \\t]*+process\\.roles[ \\t]*+[=:]|KAFKA_(CFG_)?PROCESS_ROLES *+[=:]");
     private static final Pattern OF_PROJECT = Pattern.compile("(?s).*compose.*\\.ya?ml|kustomization\\.ya?ml");
@@ -63,7 +66,7 @@ final class SettingsByContent {
             return file;
         }
         boolean isValues = name.contains("values") && OF_CHART.matcher(text).find();
-        if (isStructured && (isValues || IN_STRUCTURE.matcher(text).find())) {
+        if (isStructured && (isValues || IN_STRUCTURE.areIn(text))) {
             return file.as(FileKind.SERVER_SETTINGS, STRUCTURED);
         }
         if (!isStructured && IN_TEXT.matcher(text).find()) {

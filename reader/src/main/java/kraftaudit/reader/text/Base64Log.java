@@ -13,7 +13,8 @@ final class Base64Log {
     static final String ADVICE = "it is in base64; decode it with `base64 -d`, and give the result";
 
     /** In either alphabet. It can continue on further lines, which YAML indents. */
-    private static final Pattern ENCODED = Pattern.compile("(?<![\\w+/-])[\\w+/-]{40}[\\w+/\\s-]*+");
+    private static final Pattern ENCODED = Pattern.compile("[\\w+/\\s-]++");
+    private static final int SHORTEST = 40;
     private static final Pattern SPACE = Pattern.compile("\\s++");
     private static final String GZIP = "H4sI";
     private static final int MOST_DECODED = 1 << 18;
@@ -26,12 +27,23 @@ final class Base64Log {
         if (Sniffer.hasEntryOfNode(text)) {
             return false;
         }
+        String unescaped = text.replace("\\n", "\n").replace("\\/", "/");
         StringBuilder decoded = new StringBuilder();
-        Matcher encoded = ENCODED.matcher(text.replace("\\n", "\n").replace("\\/", "/"));
-        while (decoded.length() < MOST_DECODED && encoded.find()) {
-            decoded.append(Sniffer.text(decode(encoded.group()))).append('\n');
+        Matcher encoded = ENCODED.matcher(unescaped);
+        int digits = 0;
+        int at = 0;
+        while (at < unescaped.length() && decoded.length() < MOST_DECODED) {
+            digits = isDigit(unescaped.charAt(at++)) ? digits + 1 : 0;
+            if (digits == SHORTEST && encoded.find(at - SHORTEST)) {
+                decoded.append(Sniffer.text(decode(encoded.group()))).append('\n');
+                at = encoded.end();
+            }
         }
         return KafkaLines.areIn(decoded.toString());
+    }
+
+    private static boolean isDigit(char c) {
+        return c < 128 && (Character.isLetterOrDigit(c) || "_+/-".indexOf(c) >= 0);
     }
 
     private static byte[] decode(String encoded) {

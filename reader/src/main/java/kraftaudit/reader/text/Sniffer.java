@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Tells from the content of a file whether it is a text log. Its name does not matter. */
 public final class Sniffer {
@@ -20,18 +20,22 @@ public final class Sniffer {
     private static final int SECOND_LOOK = 1 << 18;
     private static final int MOST_ZEROS = 1 << 30;
     /** Text that Kafka's loggers, its stack traces or its contexts contain. */
-    private static final Pattern OF_KAFKA = Pattern.compile("kafka\\.|state\\.change\\.logger|Principal = |\\[(RaftManager|"
-        + "QuorumController|Broker\\w*|Controller\\w*|Replica\\w+|Partition|UnifiedLog|LocalLog|Group\\w+|SocketServer) ");
+    private static final Phrases OF_KAFKA = new Phrases(Map.of("kafka.", "", "state.change.logger", "", "Principal = ", "",
+        "[", "(RaftManager|QuorumController|Broker\\w*|Controller\\w*|Replica\\w+|Partition|UnifiedLog|LocalLog|Group\\w+"
+            + "|SocketServer) "));
     /** Text that only a broker or a controller logs. */
-    private static final Pattern OF_NODE = Pattern.compile("(?<![\\w.])kafka\\.(server|log|cluster|network|coordinator|raft|"
-        + "controller|authorizer|request)\\.|kafka\\.Kafka\\b|Log4jController|state\\.change\\.logger|org\\.apache\\.kafka\\."
-        + "(controller|raft|image|metadata|storage|coordinator)\\.|\\[(RaftManager|QuorumController|BrokerServer) ");
-    private static final Pattern OF_CLIENT = Pattern.compile("\\[(Consumer|Producer|AdminClient|Worker) |Kafka Connect|"
-        + OTHER_PROGRAMS.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+    private static final Phrases OF_NODE = new Phrases(Map.of("Log4jController", "", "state.change.logger", "",
+        "kafka.", "(?<![\\w.]kafka\\.)(server|log|cluster|network|coordinator|raft|controller|authorizer|request)\\.|Kafka\\b",
+        "org.apache.kafka.", "(controller|raft|image|metadata|storage|coordinator)\\.",
+        "[", "(RaftManager|QuorumController|BrokerServer) "));
+    private static final Phrases OF_CLIENT =
+        new Phrases(Map.of("[", "(Consumer|Producer|AdminClient|Worker) ", "Kafka Connect", ""));
     /** How Kafka's layout ends an entry, and how a node's messages begin. Settings of loggers have neither. */
     private static final Pattern OF_ENTRY =
         Pattern.compile("\\((org\\.apache\\.)?kafka\\.[\\w.$]{1,200}\\)|\\[\\w{1,40} id=[0-9]");
     private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype|html|!--)");
+    /** People save our JSON beside the copies. Like a manifest, it is only searched for Kafka's lines. */
+    private static final Pattern OWN_REPORT = Pattern.compile("\\{\\s*\"schemaVersion\"");
     private static final Pattern DMESG =
         Pattern.compile("\\[ *[0-9]+\\.[0-9]{6}\\] |\\[\\w{3} \\w{3} [ 0-9]{2} [0-9:]{8} [0-9]{4}\\] ");
 
@@ -65,11 +69,11 @@ public final class Sniffer {
     }
 
     static boolean hasEntryOfNode(String text) {
-        return OF_NODE.matcher(text).find() && OF_ENTRY.matcher(text).find();
+        return OF_NODE.areIn(text) && OF_ENTRY.matcher(text).find();
     }
 
     private static boolean isExportedPage(String text) throws IOException {
-        return OF_NODE.matcher(text).find() && PageRecords.isLog(text);
+        return OF_NODE.areIn(text) && PageRecords.isLog(text);
     }
 
     public static Verdict judge(InputStream in) throws IOException {
@@ -78,7 +82,7 @@ public final class Sniffer {
             return Verdict.UNKNOWN;
         }
         Verdict verdict = judge(first);
-        if (verdict == Verdict.TEXT_LOG && OF_NODE.matcher(text(first)).find()) {
+        if (verdict == Verdict.TEXT_LOG && OF_NODE.areIn(text(first))) {
             return verdict;
         }
         byte[] rest = in.readNBytes(SECOND_LOOK - FIRST_LOOK);
@@ -120,7 +124,7 @@ public final class Sniffer {
         if (WEB_PAGE.matcher(text).lookingAt()) {
             return isExportedPage(text) ? Verdict.TEXT_LOG : Verdict.SOMETHING_ELSE;
         }
-        if (ManifestText.begins(text)) {
+        if (ManifestText.begins(text) || OWN_REPORT.matcher(text).lookingAt()) {
             return Verdict.UNKNOWN;
         }
         List<Entry> entries = new ArrayList<>();
@@ -128,13 +132,13 @@ public final class Sniffer {
         if (isSystemLog(head) || entries.stream().anyMatch(Sniffer::isTelling)) {
             return Verdict.TEXT_LOG;
         }
-        boolean ofNode = OF_NODE.matcher(text).find();
-        if (!ofNode && OF_CLIENT.matcher(text).find()) {
+        boolean ofNode = OF_NODE.areIn(text);
+        if (!ofNode && (OF_CLIENT.areIn(text) || OTHER_PROGRAMS.stream().anyMatch(text::contains))) {
             return Verdict.SOMETHING_ELSE;
         }
         boolean hasLayout = entries.stream().anyMatch(entry -> entry.origin() == Entry.Origin.LOGGER);
         boolean isStackTrace = !entries.isEmpty() && tally.notUnderstood() * 2 <= tally.lines();
-        if ((hasLayout || isStackTrace) && OF_KAFKA.matcher(text).find() || hasEntryOfNode(text)) {
+        if ((hasLayout || isStackTrace) && OF_KAFKA.areIn(text) || hasEntryOfNode(text)) {
             return Verdict.TEXT_LOG;
         }
         return hasLayout ? Verdict.SOMETHING_ELSE : Verdict.UNKNOWN;
