@@ -18,6 +18,7 @@ import kraftaudit.audit.recover.Guide.Kind;
 import kraftaudit.audit.recover.Guide.Part;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Node;
+import kraftaudit.audit.repair.RepairSteps;
 
 /** Puts the plan of a recovery into the form of a {@link Guide}, with what comes before it and the way back. */
 final class GuideBuilder {
@@ -56,6 +57,7 @@ final class GuideBuilder {
 
     private List<Part> before() {
         List<Part> before = new ArrayList<>(firstThought());
+        before.add(words("A recovery repairs the cluster by editing Kafka's metadata log. " + RepairSteps.TRIED));
         before.add(words("The steps need these variables on each node. `CONFIG` is the path of server.properties, exactly as "
             + "the node's start command gives it, and `OLD` is a new folder outside the log directories. If a service runs "
             + "Kafka, also set `START` and `STOP` to its commands. With TLS or SASL, set `CLIENT` to a file with the client "

@@ -18,7 +18,9 @@ import kraftaudit.replay.crash.Step;
 public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     /** The option without which no repair is written for an unknown Kafka. */
     public static final String ON_REQUEST = "--untried-release";
-    private static final String DRILLED = "3.6, 3.9, 4.0, 4.1 and 4.4";
+    /** Every plan that writes to a metadata log says this. */
+    public static final String TRIED = "kraft-audit is not a tool of the Kafka project; the repair was drilled on Kafka 3.6, 3.9, "
+        + "4.0, 4.1 and 4.4.";
 
     /** The calls of the repair program. Each has its arguments, its node and its effect for the gate. */
     public interface Calls {
@@ -115,8 +117,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         String what = repair.batch().isEmpty() ? "Give each controller the last records of the best metadata log."
             : "Make Kafka elect the most complete replica as leader in "
                 + Names.count(repair.batch().elections().size(), "partition") + ", with unclean leader election turned off.";
-        String tried = " This edits Kafka's metadata log, and blocks the controllers. kraft-audit is not a tool of the Kafka "
-            + "project; the repair was drilled on Kafka " + DRILLED + ".";
+        String tried = " This edits Kafka's metadata log, and blocks the controllers. " + TRIED;
         if (untried) {
             tried += " This log has records or a level that kraft-audit does not know, so its Kafka may elect leaders by other "
                 + "rules. To write the repair all the same, add " + ON_REQUEST + " to `kraft-audit plan`.";

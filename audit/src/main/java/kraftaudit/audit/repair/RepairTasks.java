@@ -3,6 +3,7 @@ package kraftaudit.audit.repair;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,11 +97,20 @@ final class RepairTasks implements RepairSteps.Calls {
 
     @Override
     public List<Task> rescue(List<Step> rescues) {
-        Map<Disk, List<Step>> byDisk = new LinkedHashMap<>();
-        rescues.stream().sorted(Comparator.comparingInt(Step::node))
-            .forEach(step -> byDisk.computeIfAbsent(folder(step).disk().orElseThrow(), disk -> new ArrayList<>()).add(step));
+        record Call(Disk disk, int number) {
+        }
+
+        Map<Disk, Map<String, Integer>> places = new HashMap<>();
+        Map<Call, List<Step>> byCall = new LinkedHashMap<>();
+        for (Step step : rescues.stream().sorted(Comparator.comparingInt(Step::node)).toList()) {
+            Disk disk = folder(step).disk().orElseThrow();
+            Map<String, Integer> onDisk = places.computeIfAbsent(disk, any -> new HashMap<>());
+            int place = onDisk.computeIfAbsent(folder(step).folderName(), any -> onDisk.size());
+            byCall.computeIfAbsent(new Call(disk, place / PARTITIONS_IN_CALL), any -> new ArrayList<>()).add(step);
+        }
         List<Task> tasks = new ArrayList<>();
-        byDisk.forEach((disk, steps) -> {
+        byCall.forEach((call, steps) -> {
+            Disk disk = call.disk();
             BrokerCopy node = analysis.replicas().node(steps.get(0).node()).orElseThrow();
             String command = "rescue" + steps.stream().map(step -> " \\\n   " + words(step)).collect(Collectors.joining());
             String name = name(node, disk, "", command);

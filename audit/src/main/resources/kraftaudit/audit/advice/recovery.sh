@@ -143,7 +143,15 @@ must_not_have_run() {
 # must_have_whole_log CONTENT... passes if the node has the new log, and has not started from it yet.
 must_have_whole_log() {
   must_not_have_run
-  [ -n "$DRY_RUN" ] || compare log "$log" 'the new metadata log has changed since it was put in place: copy the nodes again, and get a new plan' "$@"
+  [ -z "$DRY_RUN" ] || return 0
+  changed='the new metadata log has changed since it was put in place: copy the nodes again, and get a new plan'
+  compare log "$log" "$changed" "$@"
+  # Kafka rewrites these files even in a start that fails, but not while it is blocked.
+  awaits_release || return 0
+  for file in quorum-state partition.metadata; do
+    planned=$FIX/node$node/__cluster_metadata-0/$file
+    [ ! -e "$planned" ] || [ "$(cat "$planned")" = "$(cat "$log/$file")" ] || no "$changed"
+  done
 }
 
 # skip_if_placed CONTENT...

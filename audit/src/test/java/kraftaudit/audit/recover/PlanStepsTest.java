@@ -118,6 +118,16 @@ final class PlanStepsTest {
     }
 
     @Test
+    void aVoterWhoseQuorumStateHasChangedIsNotReleased() throws Exception {
+        recover("static-3.9", "1,2");
+        works(node(1, "node1"), command(PLACE));
+        Path state = folder.resolve("the nodes/node1/" + LOG + "/quorum-state");
+        Files.writeString(state, Files.readString(state).replace("\"leaderId\":-1", "\"leaderId\":2"));
+        refuses(node(1, "node1"), "sh \"$RECOVERED/fix.sh\" " + plan.step("Verify the repair").number(),
+            "has changed since it was put in place");
+    }
+
+    @Test
     void aBlockedVoterGoesBack() throws Exception {
         recover("static-3.9", "1,2");
         Map<String, Integer> before = files("the nodes");
