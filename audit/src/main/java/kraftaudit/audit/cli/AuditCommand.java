@@ -316,7 +316,7 @@ final class AuditCommand extends CaptureCommand {
             SettingsAlone alone = SettingsAlone.of(capture, upgrade.flatMap(Release::parse));
             print(format == Format.JSON ? Json.write(alone.document())
                 : WithoutDirectories.text(capture, alone, period, details, output().style()));
-            if (alone.nodes().isEmpty() || !spec().commandLine().getParseResult().hasMatchedOption("--fail-on")) {
+            if (alone.nodes().isEmpty() || !isGiven("--fail-on")) {
                 return ExitCode.INPUT;
             }
             return failOn.isReachedBy(alone.worst()) ? ExitCode.FINDINGS : ExitCode.NOTHING;

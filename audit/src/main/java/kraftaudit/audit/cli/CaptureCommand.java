@@ -2,6 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     private InputOptions input = new InputOptions();
     @Mixin
     private OutputOptions output = new OutputOptions();
+    /** Null in a run {@link #withoutOptions}. */
     @Spec
     private CommandSpec spec;
     private PrintWriter out;
@@ -48,6 +50,10 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     @Override
     public OutputOptions output() {
         return output;
+    }
+
+    boolean isGiven(String option) {
+        return spec != null && spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     CommandSpec spec() {
@@ -103,8 +109,21 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     @Override
     public final Integer call() throws Exception {
-        out = spec.commandLine().getOut();
-        err = spec.commandLine().getErr();
+        return runOn(spec.commandLine().getOut(), spec.commandLine().getErr());
+    }
+
+    /**
+     * Runs a command whose fields begin with their defaults. Fast path only: picocli has the same effect, but reading the options
+     * from their annotations takes a sixth of a short run.
+     */
+    final int withoutOptions(List<Path> paths, PrintWriter stdout, PrintWriter stderr) throws Exception {
+        input.use(paths);
+        return runOn(stdout, stderr);
+    }
+
+    private int runOn(PrintWriter stdout, PrintWriter stderr) throws Exception {
+        out = stdout;
+        err = stderr;
         check();
         return run(readsTextLogs() ? input.settings() : input.settings().withoutTextLogs());
     }
@@ -130,6 +149,9 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
     /** Moments and filters that name nothing in the capture. They are told last, so that a long answer does not hide them. */
     private List<String> aboutOptions(CaptureInput capture) throws IOException {
         out.flush();
+        if (spec == null) {
+            return List.of();
+        }
         List<Object> mixins = new ArrayList<>();
         for (CommandSpec mixin : spec.mixins().values()) {
             mixins.add(mixin.userObject());
@@ -183,7 +205,7 @@ abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, F
 
     /** The options that were given about how to read the input, as words of a command line. */
     List<String> readingOptions() {
-        return readingOptions(spec);
+        return spec == null ? List.of() : readingOptions(spec);
     }
 
     static List<String> readingOptions(CommandSpec spec) {

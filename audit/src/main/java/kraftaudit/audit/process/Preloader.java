@@ -1,5 +1,6 @@
 package kraftaudit.audit.process;
 
+import java.util.HashSet;
 import java.util.List;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.record.Schemas;
@@ -31,5 +32,10 @@ public final class Preloader extends Thread {
             Schemas.builtIn().layouts(key, 0);
         }
         Rules.find("F01");
+        new HashSet<>(List.of(new Key("", 0, 0, false), new Key("", 0, 0, false))).clear();
+    }
+
+    /** Java generates code for each kind of component when a record is first compared. */
+    private record Key(Object name, long offset, int epoch, boolean proven) {
     }
 }

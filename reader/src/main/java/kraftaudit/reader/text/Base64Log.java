@@ -43,7 +43,7 @@ final class Base64Log {
     }
 
     private static boolean isDigit(char c) {
-        return c < 128 && (Character.isLetterOrDigit(c) || "_+/-".indexOf(c) >= 0);
+        return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '/' && c <= '9' || c == '_' || c == '+' || c == '-';
     }
 
     private static byte[] decode(String encoded) {
