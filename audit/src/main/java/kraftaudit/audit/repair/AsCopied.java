@@ -46,7 +46,7 @@ public final class AsCopied {
         if (folder.tail().isEmpty()) {
             return lengths;
         }
-        Optional<RecoveredLog> recovered = disk.stoppedInOrder() ? Optional.empty() : disk.recovered(folder);
+        Optional<RecoveredLog> recovered = disk.isClosed() ? Optional.empty() : disk.recovered(folder);
         if (recovered.isPresent()) {
             return lengths.with(recovered.get());
         } else if (folder.file().kind() == FileKind.PARTITION_LISTING) {

@@ -64,7 +64,7 @@ final class CopiedDisk {
             return unchecked(name);
         }
         // Neither the audit nor Kafka reads the batches of a broker that shut down cleanly.
-        FolderShape shape = disk.stoppedInOrder() && !elected ? AsCopied.lengths(folder) : AsCopied.folder(disk, folder);
+        FolderShape shape = disk.isClosed() && !elected ? AsCopied.lengths(folder) : AsCopied.folder(disk, folder);
         return Task.call("folder", name, cut.contains(place(name)) ? "" : shape.word())
             + Task.call("", Holdings.SMALL_FILES.stream().map(file -> small(folder, file)).toArray())
             + Task.call("", swaps(folder));

@@ -66,7 +66,7 @@ public record Replica(String partition, int broker, Optional<Disk> disk, Optiona
 
     /** Its end, less the offsets that a crash has taken from between its segments. */
     long reach() {
-        if (folder.isEmpty() || disk.orElseThrow().stoppedInOrder() || folder.get().segments().size() < 2) {
+        if (folder.isEmpty() || disk.orElseThrow().isClosed() || folder.get().segments().size() < 2) {
             return log().end();
         }
         return log().end() - disk.get().lostBetweenSegments(folder.get());

@@ -138,7 +138,7 @@ public final class Replicas {
         for (Disk disk : node.node().disks()) {
             for (PartitionFolder folder : folders(disk, true)) {
                 boolean broken = folder.has(PartitionFolder.Flaw.Type.HOLE)
-                    || !disk.stoppedInOrder() && disk.lostBetweenSegments(folder) > 0;
+                    || !disk.isClosed() && disk.lostBetweenSegments(folder) > 0;
                 if (showsLostTail(node, folder) || broken && folder.name().mark() == FolderName.Mark.NONE) {
                     return true;
                 }
@@ -339,7 +339,7 @@ public final class Replicas {
     }
 
     private static List<PartitionFolder> folders(Disk disk, boolean mayHaveCrashed) {
-        return mayHaveCrashed && !disk.stoppedInOrder() ? disk.foldersAfterCrash() : disk.contents().folders();
+        return mayHaveCrashed && !disk.isClosed() ? disk.foldersAfterCrash() : disk.contents().folders();
     }
 
     private void load(BrokerCopy node, Map<Object, List<Replica>> found) {

@@ -26,6 +26,7 @@ import kraftaudit.audit.start.Problem.Effect;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.MessageCount;
 import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.ReplicaLog;
@@ -55,6 +56,7 @@ final class MessageChecks {
         checks.hasTruncated();
         checks.setsAside();
         checks.hasSetAside();
+        checks.skipsRecovery();
         checks.expires();
         checks.promotes();
         checks.leavesOutsideLogDirs();
@@ -202,6 +204,18 @@ final class MessageChecks {
             Action.of(Type.CHECK, "Copy " + places + " to a place outside the log directory. Kafka deletes any folder "
                 + "named *-delete" + deleted + ". Do not rename a folder back, because Kafka would truncate it. You can read "
                 + "the messages with kafka-dump-log.sh --print-data-log."));
+    }
+
+    /** The forecast takes such a broker for crashed, so Kafka has to do the same. */
+    private void skipsRecovery() {
+        if (!analysis.replicas().liveness(node.id()).mayHaveLostWrites()) {
+            return;
+        }
+        for (Disk disk : node.node().disks().stream().filter(one -> one.stoppedInOrder() && !one.isClosed()).toList()) {
+            found.add(Problem.of("N05", Effect.ENDANGERS, node, "it would not recover the logs in " + disk.label() + " after "
+                + "its crash, because a later process left a clean-shutdown file there", new DiskCommands(node, disk)
+                    .moveOut(".kafka_cleanshutdown").repair("Move the clean-shutdown file away, so that Kafka recovers the logs")));
+        }
     }
 
     private void expires() {

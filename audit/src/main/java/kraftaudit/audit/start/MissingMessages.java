@@ -127,7 +127,7 @@ final class MissingMessages {
         if (partition.replicas().stream().noneMatch(partition::vouches) && !log.folder().isEmpty()
             && !model.cluster().running().contains(best.broker())) {
             Replica folder = model.folder(partition.name(), best.broker(), log.folder());
-            folder.disk().filter(disk -> !disk.stoppedInOrder()).flatMap(disk -> disk.recovered(folder.folder().orElseThrow()))
+            folder.disk().filter(disk -> !disk.isClosed()).flatMap(disk -> disk.recovered(folder.folder().orElseThrow()))
                 .flatMap(recovered -> recovered.openTransactions().stream().findFirst())
                 .ifPresent(offset -> openTransactions.put(partition.name(), offset));
         }

@@ -133,6 +133,12 @@ final class Faults {
                 awaitOutOfSync(broker, FIRST_ORDERS);
                 clients.createScratchAgain(() -> {
                     machines.start(broker);
+                    // Kafka 3.6 can fail to fetch the new topic while the folder of the old one is there.
+                    if (machines.kafka().version().startsWith("3.6")) {
+                        machines.awaitLogged(broker, "Kafka Server started");
+                        machines.shutDown(broker);
+                        machines.start(broker);
+                    }
                     return true;
                 });
             }

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.Step;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +30,20 @@ class UnseenSourcesTest {
         RepairBatch batch = Planned.stopped(Planned.unpack(capture, folder)).batch();
         assertEquals(Set.of("orders"), batch.topics());
         assertFalse(batch.elections().get("orders-0").isr().contains(3));
+    }
+
+    /** With that file, Kafka would load the torn log as it is. */
+    @Test
+    void aCleanShutdownFileBesideATornLogIsMovedAwayAndTheLogsAreVerified() throws Exception {
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
+        RepairBatch withoutFile = Planned.stopped(folder).batch();
+        Files.writeString(folder.resolve("node1/data/.kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":-1}");
+        Path segment = folder.resolve("node1/data/orders-3/00000000000000000000.log");
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 30), StandardOpenOption.APPEND);
+        Planned planned = Planned.stopped(folder);
+        assertEquals(withoutFile, planned.batch());
+        assertEquals(List.of(new Step.Edit(1, "node1/data/.kafka_cleanshutdown")), planned.effects(Step.Edit.class));
+        assertEquals(List.of(1, 2, 3), planned.nodes(Type.START));
     }
 
     @ParameterizedTest

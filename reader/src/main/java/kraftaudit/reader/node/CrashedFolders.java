@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileKind;
@@ -20,6 +21,9 @@ import kraftaudit.reader.node.PartitionFolder.Flaw;
  * @param logs by the name of the folder; only of those that could be verified
  */
 record CrashedFolders(List<PartitionFolder> folders, Map<String, RecoveredLog> logs) {
+    /** A crash leaves these, and Kafka's recovery of a log mends them. */
+    static final Set<Flaw.Type> SETTLED_BY_RECOVERY = Set.of(Flaw.Type.TORN, Flaw.Type.BAD_HEADER, Flaw.Type.UNTRIMMED_INDEX);
+
     private record Verified(PartitionFolder folder, Optional<RecoveredLog> log) {
     }
 
@@ -72,8 +76,7 @@ record CrashedFolders(List<PartitionFolder> folders, Map<String, RecoveredLog> l
             epoch = folder.epochs().stream().filter(noted -> noted.startOffset() < log.end()).mapToInt(LeaderEpochs.Start::epoch)
                 .max().orElse(-1);
         }
-        Stream<Flaw> others = folder.flaws().stream()
-            .filter(flaw -> flaw.type() != Flaw.Type.TORN && flaw.type() != Flaw.Type.BAD_HEADER);
+        Stream<Flaw> others = folder.flaws().stream().filter(flaw -> !SETTLED_BY_RECOVERY.contains(flaw.type()));
         Stream<Flaw> hole = log.hole().stream()
             .map(found -> new Flaw(Flaw.Type.HOLE, SegmentHeaders.name(found.segment(), ".log"), found.position()));
         return with(folder, new Extent(start, log.end(), true, epoch), Stream.concat(others, hole));

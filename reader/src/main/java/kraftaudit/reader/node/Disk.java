@@ -35,6 +35,7 @@ public final class Disk {
     private Optional<List<ListedFolder>> listing;
     private DiskContents contents;
     private CrashedFolders crashed;
+    private Boolean closed;
 
     /** @param scan empty for a directory that has neither meta.properties nor a metadata log */
     Disk(String label, Optional<DirectoryScan> scan, List<CapturedFile> seen) {
@@ -110,6 +111,18 @@ public final class Disk {
 
     public boolean stoppedInOrder() {
         return byKind.containsKey(FileKind.CLEAN_SHUTDOWN);
+    }
+
+    /**
+     * Whether it has a clean-shutdown file, and its folders agree with it. A process that is stopped before it has recovered the
+     * logs of a crash can write that file too.
+     */
+    public synchronized boolean isClosed() {
+        if (closed == null) {
+            closed = stoppedInOrder() && contents().folders().stream().flatMap(folder -> folder.flaws().stream())
+                .noneMatch(flaw -> CrashedFolders.SETTLED_BY_RECOVERY.contains(flaw.type()));
+        }
+        return closed;
     }
 
     /** The folders as {@code collect} listed them; empty if there is no listing, or it is cut or malformed. */

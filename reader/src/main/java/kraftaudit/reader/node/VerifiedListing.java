@@ -49,7 +49,7 @@ public final class VerifiedListing {
     }
 
     private static List<String> verified(PartitionFolder folder, Disk disk) {
-        Optional<RecoveredLog> log = disk.stoppedInOrder() ? asItIs(folder) : CrashedFolders.recover(folder, disk.contents());
+        Optional<RecoveredLog> log = disk.isClosed() ? asItIs(folder) : CrashedFolders.recover(folder, disk.contents());
         return Stream.concat(log.stream().map(known -> "verified " + known.words()),
             folder.flaws().stream().map(flaw -> "flaw " + flaw.type() + " " + flaw.position() + " " + flaw.file())).toList();
     }
