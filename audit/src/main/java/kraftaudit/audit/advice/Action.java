@@ -31,7 +31,9 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
         + "__cluster_metadata-0 out of the log directory. Then repeat the audit, which says how to bring the node back.");
     /** The step after a loss of messages, which can have taken the end of a transaction. */
     public static final Action FIND_HANGING = of(Type.FOLLOW_UP, "Once the cluster runs, look for hanging transactions on each "
-        + "broker. The tool only lists those that are older than 15 minutes. End each with `kafka-transactions.sh abort`.")
+        + "broker. The tool only lists those that are older than 15 minutes. It misses one that the coordinator is trying in "
+        + "vain to end, so if a consumer still gets nothing, look for an open transaction from before the crash with "
+        + "`kafka-transactions.sh describe-producers`. End each with `kafka-transactions.sh abort`.")
         .run("kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID");
 
     public Action {

@@ -19,8 +19,8 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     /** The option without which no repair is written for an unknown Kafka. */
     public static final String ON_REQUEST = "--untried-release";
     /** Every plan that writes to a metadata log says this. */
-    public static final String TRIED = "kraft-audit is not a tool of the Kafka project; the repair was drilled on Kafka 3.6, 3.9, "
-        + "4.0, 4.1 and 4.4.";
+    public static final String TRIED = "kraft-audit is not a tool of the Kafka project; the repair was drilled on Kafka "
+        + "3.6, 3.9, 4.0, 4.1 and 4.4.";
 
     /** The calls of the repair program. Each has its arguments, its node and its effect for the gate. */
     public interface Calls {

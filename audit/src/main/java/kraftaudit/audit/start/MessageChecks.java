@@ -214,7 +214,8 @@ final class MessageChecks {
         for (Disk disk : node.node().disks().stream().filter(one -> one.stoppedInOrder() && !one.isClosed()).toList()) {
             found.add(Problem.of("N05", Effect.ENDANGERS, node, "it would not recover the logs in " + disk.label() + " after "
                 + "its crash, because a later process left a clean-shutdown file there", new DiskCommands(node, disk)
-                    .moveOut(".kafka_cleanshutdown").repair("Move the clean-shutdown file away, so that Kafka recovers the logs")));
+                    .moveOut(".kafka_cleanshutdown")
+                    .repair("Move the clean-shutdown file away, so that Kafka recovers the logs")));
         }
     }
 

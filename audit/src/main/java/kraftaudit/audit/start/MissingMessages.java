@@ -26,8 +26,10 @@ import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
+import kraftaudit.reader.identity.LeaderEpochs;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.DiskContents;
+import kraftaudit.reader.node.PartitionFolder;
 import kraftaudit.replay.crash.BestReplica;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
@@ -153,8 +155,11 @@ final class MissingMessages {
             return;
         }
         Offsets older = new Offsets(onDisks.stretches().stream().filter(held -> held.epoch() < election.get().epoch()).toList());
-        Offsets missing = Offsets.between(Math.max(start, replica.log().orElseThrow().end()),
-            folder.get().folder().get().highWatermark().orElse(0)).minus(older);
+        // A replica can have followed the new leader, and lost those batches in a crash. Its file of epochs still shows that.
+        PartitionFolder files = folder.get().folder().get();
+        long oldHighWatermark = files.epochs().stream().filter(noted -> noted.epoch() >= election.get().epoch())
+            .mapToLong(LeaderEpochs.Start::startOffset).reduce(files.highWatermark().orElse(0), Math::min);
+        Offsets missing = Offsets.between(Math.max(start, replica.log().orElseThrow().end()), oldHighWatermark).minus(older);
         if (!missing.isEmpty()) {
             witnesses.put(partition.name(), folder.get());
             note(partition, replica.broker(), missing);

@@ -103,6 +103,10 @@ public final class Drill {
             report.add("a transaction hangs");
             operator.endHangingTransactions();
             if (!clients.areCommitted(fresh, OPEN_TRANSACTIONS_END)) {
+                report.add("find-hanging misses it");
+                operator.endOpenTransactions();
+            }
+            if (!clients.areCommitted(fresh, OPEN_TRANSACTIONS_END)) {
                 wrong.add("new messages do not reach a consumer with read_committed");
             }
         }

@@ -24,6 +24,7 @@ import kraftaudit.audit.cli.Terminal;
 import kraftaudit.audit.drill.Scenario.Mishap;
 import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.recover.PrintedPlan;
+import org.apache.kafka.common.TopicPartition;
 
 /** Asks the product without options, and does what its plan says. */
 final class Operator {
@@ -184,6 +185,19 @@ final class Operator {
             for (String[] row : table.lines().map(line -> line.split("\\s+")).filter(cells -> cells.length > 5
                 && cells[1].matches("[0-9]+")).toList()) {
                 machines.run(broker, tool + "abort --topic " + row[0] + " --partition " + row[1] + " --start-offset " + row[5]);
+            }
+        }
+    }
+
+    /** What the same step advises if consumers still get nothing. No producer has begun a transaction since the crash. */
+    void endOpenTransactions() throws Exception {
+        String tool = "$KAFKA/bin/kafka-transactions.sh --bootstrap-server $BROKER ";
+        int broker = machines.layout().brokers().get(0);
+        for (TopicPartition partition : looksForHanging ? Clients.partitions() : List.<TopicPartition>of()) {
+            String which = " --topic " + partition.topic() + " --partition " + partition.partition();
+            for (String[] row : machines.run(broker, tool + "describe-producers" + which).lines().map(line -> line.split("\\s+"))
+                .filter(cells -> cells.length > 5 && cells[5].matches("[0-9]+")).toList()) {
+                machines.run(broker, tool + "abort" + which + " --start-offset " + row[5]);
             }
         }
     }

@@ -150,6 +150,13 @@ class EarlierRepairTest {
     }
 
     @Test
+    void aHighWatermarkOfTheNewLeaderProvesNoLossOnTheOldBranch() throws Exception {
+        Planned planned = Planned.stopped(Planned.unpack("second-crash-after-unclean-election", folder));
+        assertEquals(List.of("orders-1"),
+            planned.with(Urgency.LOST).stream().flatMap(lost -> lost.partitions().stream()).toList());
+    }
+
+    @Test
     void plansForTheSameMetadataLogsHaveFoldersOfTheirOwn() throws Exception {
         Path copies = Planned.unpack("loss-before-unclean-election", folder).resolve("copies");
         List<String> names = new ArrayList<>(List.of(folderOf(Planned.of(copies)), folderOf(Planned.stopped(copies))));
