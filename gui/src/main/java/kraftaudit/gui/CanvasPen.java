@@ -119,7 +119,7 @@ final class CanvasPen implements Pen {
         }
         gc.setFill(fill);
         switch (look.form()) {
-            case BAR -> bar(x, y, width, height, fill, stroke);
+            case BAR -> bar(x, y, width, height, stroke);
             case DASHED -> {
                 box(x, y, x + width, y + height);
                 gc.setStroke(stroke);
@@ -165,7 +165,7 @@ final class CanvasPen implements Pen {
         gc.fillRect(x, y, Math.max(1, Math.rint(right) - x), Math.max(1, Math.rint(bottom) - y));
     }
 
-    private void bar(double x, double y, double width, double height, Paint fill, Paint stroke) {
+    private void bar(double x, double y, double width, double height, Paint stroke) {
         double left = Math.rint(x);
         double top = Math.rint(y);
         double right = Math.max(left + 1, Math.rint(x + width));

@@ -94,10 +94,9 @@ final class CaptureTab extends Tab {
         bar.setPrefWidth(320);
         bar.setAccessibleText("Loading");
         Label words = new Label("Looking for log directories");
-        Button cancel = new Button("Cancel");
+        Button cancel = Controls.button("Cancel", this::cancel);
         cancel.setId("cancel");
         cancel.setCancelButton(true);
-        cancel.setOnAction(e -> cancel());
         VBox box = new VBox(14, new Label("Loading " + getText()), bar, words, cancel);
         box.setAlignment(Pos.CENTER);
         box.setId("loading");
@@ -160,8 +159,7 @@ final class CaptureTab extends Tab {
     }
 
     private void problem(Problem problem) {
-        Button again = new Button("Load again");
-        again.setOnAction(e -> load(at, session));
+        Button again = Controls.button("Load again", () -> load(at, session));
         content.setTop(null);
         content.setCenter(problem.shown(again));
     }
@@ -184,8 +182,7 @@ final class CaptureTab extends Tab {
         if (names.size() > 1) {
             Label cluster = new Label("Cluster");
             cluster.setMinWidth(Region.USE_PREF_SIZE);
-            HBox choose = new HBox(8, cluster, clusters);
-            choose.setAlignment(Pos.CENTER_LEFT);
+            HBox choose = Controls.row(8, cluster, clusters);
             choose.setPadding(new Insets(4, 12, 4, 12));
             content.setTop(choose);
         }

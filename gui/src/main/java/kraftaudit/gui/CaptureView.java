@@ -207,10 +207,7 @@ final class CaptureView extends BorderPane implements Links {
     }
 
     private static Button button(Feather icon, Action action, Consumer<Action> run) {
-        Button button = Icons.button(new Button(), icon, action.title());
-        button.getStyleClass().add("flat");
-        button.setOnAction(e -> run.accept(action));
-        return button;
+        return Controls.flat(icon, action.title(), () -> run.accept(action));
     }
 
     /** The report on this cluster and on the capture as a whole. */

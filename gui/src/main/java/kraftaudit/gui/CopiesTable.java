@@ -50,14 +50,12 @@ final class CopiesTable {
             Column.text("Its branch holds after the fork", Copy::holds)), services.background(), services.saver());
         Consumer<Copy> describe = copy -> exploration.inspect(new Focus.OfText("Copy " + copy.ranked().copy(), sentences(copy)));
         table.onRow(describe, describe, copy -> !copy.ranked().holdsProven());
-        Hyperlink whole = new Hyperlink("Full comparison");
-        whole.getStyleClass().add("small");
-        whole.setOnAction(e -> services.background().execute(() -> {
+        Hyperlink whole = Controls.link("Full comparison", () -> services.background().execute(() -> {
             Page page = new Page(Style.PLAIN);
             CompareText.render(page, List.of(compare(explorer)), List.of());
             String text = page.toString();
             Platform.runLater(() -> services.sheets().show("compare", "compare", Sheets.text("comparison", text), null));
-        }));
+        }), "small");
         table.add(whole);
         table.show(() -> new RowTable.Rows<>(copies(compare(explorer)), "in order. " + answer.question() + ": " + answer.answer()
             + (answer.reason().isEmpty() ? "" : " (" + answer.reason() + ")")));

@@ -12,6 +12,7 @@ import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.ClusterIdCheck;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
 
@@ -60,13 +61,12 @@ final class CursorStrip extends HBox {
             return h == ClusterViewModel.NONE ? "No moment chosen" : "Before the first record";
         }
         String time = Digits.clock(model);
-        return (lost ? "Lost record at offset " + Digits.grouped(h - 1) : "High watermark " + Digits.grouped(h))
+        return (lost ? "Lost record at offset " + Names.number(h - 1) : "High watermark " + Names.number(h))
             + (time.isEmpty() ? "" : ", " + time);
     }
 
     private void fact(String question, String answer, boolean fails) {
-        HBox both = new HBox(6, FactGrid.text(question, "small"), FactGrid.text(answer, fails ? "alarm" : "answer"));
-        both.setAlignment(Pos.CENTER_LEFT);
-        facts.getChildren().add(both);
+        facts.getChildren()
+            .add(Controls.row(6, FactGrid.text(question, "small"), FactGrid.text(answer, fails ? "alarm" : "answer")));
     }
 }

@@ -8,8 +8,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.geometry.Orientation;
-import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -40,15 +38,15 @@ final class DetailPane extends VBox {
 
     private final Records records;
     private final Executor background;
-    private final Label title = new Label("Record");
-    private final Label subtitle = new Label();
+    private final Label title = Controls.label("Record", "title");
+    private final Label subtitle = Controls.label("", "small");
     private final TableView<RecordDetail.Field> fields = new TableView<>();
     private final HexPane hex = new HexPane(this::byteClicked);
-    private final TextArea json = new TextArea();
+    private final TextArea json = Sheets.text("record-json", "");
     private final TabPane tabs = new TabPane();
-    private final Button copyLocator = Icons.button(new Button(), Feather.LINK, Action.COPY_PLACE.title());
-    private final Button copyText = Icons.button(new Button(), Feather.COPY, Action.COPY_TEXT.title());
-    private final Button copyJson = Icons.button(new Button(), Feather.CODE, Action.COPY_JSON.title());
+    private final Button copyLocator = Controls.flat(Feather.LINK, Action.COPY_PLACE.title(), this::copyLocator);
+    private final Button copyText = Controls.flat(Feather.COPY, Action.COPY_TEXT.title(), this::copyText);
+    private final Button copyJson = Controls.flat(Feather.CODE, Action.COPY_JSON.title(), this::copyJson);
     private Optional<Locator> locator = Optional.empty();
     private Optional<RecordDetail> shown = Optional.empty();
     private Optional<Item> item = Optional.empty();
@@ -62,23 +60,16 @@ final class DetailPane extends VBox {
         this.background = background;
         getStyleClass().add("detail-pane");
         setId("details");
-        title.getStyleClass().add("title");
-        subtitle.getStyleClass().add("small");
         subtitle.setId("locator");
         Region gap = new Region();
         title.setMinWidth(USE_PREF_SIZE);
         subtitle.setMinSize(0, USE_PREF_SIZE);
         subtitle.setWrapText(true);
-        List.of(copyLocator, copyText, copyJson).forEach(button -> button.getStyleClass().add("flat"));
-        HBox names = new HBox(10, title, subtitle);
-        names.setAlignment(Pos.CENTER_LEFT);
+        HBox names = Controls.row(10, title, subtitle);
         names.setMinWidth(0);
         HBox.setHgrow(names, Priority.ALWAYS);
         HBox head = new HBox(6, names, gap, copyLocator, copyText, copyJson);
         head.getStyleClass().add("pane-head");
-        copyLocator.setOnAction(e -> copyLocator());
-        copyText.setOnAction(e -> copyText());
-        copyJson.setOnAction(e -> copyJson());
 
         fields.setId("fields");
         fields.getColumns().setAll(List.of(column("field", 170, f -> "   ".repeat(f.depth()) + f.name()),
@@ -94,9 +85,11 @@ final class DetailPane extends VBox {
             }
         });
         SplitPane halves = new SplitPane(fields, hex);
-        halves.setOrientation(Orientation.HORIZONTAL);
         halves.setDividerPositions(0.52);
-        tabs.getTabs().setAll(List.of(tab("Fields", halves), tab("JSON", area(json, "record-json", "Record as JSON"))));
+        json.setAccessibleText("Record as JSON");
+        json.setPrefSize(USE_COMPUTED_SIZE, USE_COMPUTED_SIZE);
+        tabs.getTabs().setAll(List.of(new Tab("Fields", halves), new Tab("JSON", json)));
+        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().add("dense");
         tabs.setSide(Side.LEFT);
         tabs.setAccessibleText("Fields and JSON");
@@ -108,20 +101,6 @@ final class DetailPane extends VBox {
                 locator.ifPresent(this::show);
             }
         });
-    }
-
-    private static Tab tab(String name, javafx.scene.Node content) {
-        Tab tab = new Tab(name, content);
-        tab.setClosable(false);
-        return tab;
-    }
-
-    private static TextArea area(TextArea area, String id, String name) {
-        area.setEditable(false);
-        area.setId(id);
-        area.setAccessibleText(name);
-        area.getStyleClass().add("mono");
-        return area;
     }
 
     private static TableColumn<RecordDetail.Field, String> column(String name, double width,
@@ -228,19 +207,18 @@ final class DetailPane extends VBox {
         copyText.setDisable(false);
         copyJson.setDisable(record.json().isEmpty() && item.isEmpty());
         // People look for the value. The header of the record is above it.
-        record.fields().stream().filter(f -> f.depth() == 0).reduce((a, b) -> b).ifPresent(value -> {
-            fields.getSelectionModel().select(value);
-            fields.scrollTo(value);
-        });
+        record.fields().stream().filter(f -> f.depth() == 0).reduce((a, b) -> b).ifPresent(this::select);
     }
 
     /** The innermost field that a byte belongs to. */
     private void byteClicked(long position) {
         fields.getItems().stream().filter(f -> position >= f.from() && position < f.to())
-            .min(java.util.Comparator.comparingLong(f -> f.to() - f.from())).ifPresent(field -> {
-                fields.getSelectionModel().select(field);
-                fields.scrollTo(field);
-            });
+            .min(java.util.Comparator.comparingLong(f -> f.to() - f.from())).ifPresent(this::select);
+    }
+
+    private void select(RecordDetail.Field field) {
+        fields.getSelectionModel().select(field);
+        fields.scrollTo(field);
     }
 
     // ---- copying ----

@@ -1,19 +1,12 @@
 package kraftaudit.gui;
 
 import kraftaudit.audit.report.Times;
-import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.gui.model.ClusterViewModel;
 
-/** Formats numbers and times. */
+/** Formats times. */
 final class Digits {
-
     private Digits() {
-    }
-
-    /** Groups digits as the command line does. */
-    static String grouped(long number) {
-        return Names.number(number);
     }
 
     /** The time at the cursor, such as {@code 20:06:59Z}, or {@code about 20:06:59Z} if it is estimated. */

@@ -49,9 +49,8 @@ final class Drawer extends VBox {
         for (Section each : pages.keySet()) {
             String id = "section-" + each.name().toLowerCase(java.util.Locale.ROOT);
             if (!each.follows()) {
-                MenuItem item = new MenuItem(each.title);
+                MenuItem item = Controls.item(each.title, () -> open(each));
                 item.setId(id);
-                item.setOnAction(e -> open(each));
                 more.getItems().add(item);
                 continue;
             }

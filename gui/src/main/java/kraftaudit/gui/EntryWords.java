@@ -14,6 +14,7 @@ import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Item;
 import kraftaudit.audit.timeline.Takeover;
 import kraftaudit.audit.words.IncidentWords;
+import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Status;
@@ -39,7 +40,7 @@ record EntryWords(String what, String when) {
         }
         if (entry instanceof Entry.Changed changed) {
             Transition change = changed.change();
-            return new EntryWords(what(change), line(change.appended().timestamp(), "offset " + Digits.grouped(change.offset())
+            return new EntryWords(what(change), line(change.appended().timestamp(), "offset " + Names.number(change.offset())
                 + (change.leader().isPresent() ? "  leader " + change.leader().getAsInt() : "")));
         }
         if (entry instanceof Entry.Happened happened) {
@@ -55,14 +56,14 @@ record EntryWords(String what, String when) {
             String after = takeover.silence().isEmpty() ? ""
                 : " after " + ClusterLanes.duration(takeover.silence().getAsLong()) + " without records";
             return new EntryWords("Controller " + takeover.leader() + " took over" + after,
-                line(item.timestampFrom(), "offset " + Digits.grouped(item.offsetFrom()) + "  epoch " + takeover.epoch()));
+                line(item.timestampFrom(), "offset " + Names.number(item.offsetFrom()) + "  epoch " + takeover.epoch()));
         }
         if (entry instanceof Entry.Doubt doubt) {
             return new EntryWords(doubt.outcome().rule().title() + "? " + capital(doubt.outcome().undecided()),
                 doubt.outcome().rule().id());
         }
         if (entry instanceof Entry.Noted noted) {
-            return new EntryWords(noted.note().text(), "at high watermark " + Digits.grouped(noted.note().offset()));
+            return new EntryWords(noted.note().text(), "at high watermark " + Names.number(noted.note().offset()));
         }
         if (entry instanceof Entry.Folder folder) {
             return new EntryWords((folder.open() ? "▾ " : "▸ ") + folder.text(), "");

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.collections.ListChangeListener;
 import javafx.geometry.Insets;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -185,8 +184,8 @@ final class FindingsPane extends VBox {
             setAccessibleText((words.when() + " " + words.what()).strip());
             VBox lines = new VBox(2);
             if (entry instanceof Entry.Diagnosed diagnosed) {
-                HBox head = new HBox(8, Paragraphs.badge(diagnosed.diagnosis().urgency()), FactGrid.text(words.when(), "small"));
-                head.setAlignment(Pos.CENTER_LEFT);
+                HBox head = Controls.row(8, Paragraphs.badge(diagnosed.diagnosis().urgency()),
+                    FactGrid.text(words.when(), "small"));
                 boolean leads = diagnosed.diagnosis() == entries.answers().triage().diagnoses().get(0);
                 lines.getChildren().addAll(head, sentence(words.what(), "plain", leads ? ALL_LINES : LINES));
             } else if (words.when().isEmpty()) {

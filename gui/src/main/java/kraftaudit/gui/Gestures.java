@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -86,7 +85,7 @@ final class Gestures {
             return;
         }
         pressedRow = pane.lineAt(pressX, pressY).flatMap(Layout.Line::row);
-        drag = pressY < pane.rulerHeight() ? Drag.RANGE : pressX < TimelinePane.GUTTER ? Drag.ROW : Drag.PAN;
+        drag = pressY < TimelinePane.RULER ? Drag.RANGE : pressX < TimelinePane.GUTTER ? Drag.ROW : Drag.PAN;
     }
 
     private void dragged(MouseEvent e) {
@@ -130,7 +129,7 @@ final class Gestures {
     }
 
     private void clicked(double x, double y, int count) {
-        if (x < TimelinePane.GUTTER && y >= pane.rulerHeight()) {
+        if (x < TimelinePane.GUTTER && y >= TimelinePane.RULER) {
             pane.lineAt(x, y).ifPresent(line -> {
                 pane.currentRow(model.layout().get().lines().indexOf(line));
                 if (line.row().map(model::opens).orElse(true) || count == 2) {
@@ -243,31 +242,24 @@ final class Gestures {
         menu.getItems().clear();
         if (pressX >= TimelinePane.GUTTER) {
             clicked(pressX, pressY, 1);
-            for (Action action : List.of(Action.RECORD, Action.WHY, Action.SELECTION, Action.COPY_PLACE, Action.PIN, Action.NOTE,
-                Action.RECOVER)) {
-                menu.getItems().add(item(action));
-            }
+            offer(Action.RECORD, Action.WHY, Action.SELECTION, Action.COPY_PLACE, Action.PIN, Action.NOTE, Action.RECOVER);
         }
         pane.lineAt(pressX, pressY).filter(line -> line.row().isPresent()).ifPresent(line -> {
             pane.currentRow(model.layout().get().lines().indexOf(line));
             if (!menu.getItems().isEmpty()) {
                 menu.getItems().add(new SeparatorMenuItem());
             }
-            for (Action action : List.of(Action.FOLD, Action.PIN_LANE, Action.LANE_UP, Action.LANE_DOWN, Action.HIDE_LANE,
-                Action.ALL_LANES)) {
-                menu.getItems().add(item(action));
-            }
+            offer(Action.FOLD, Action.PIN_LANE, Action.LANE_UP, Action.LANE_DOWN, Action.HIDE_LANE, Action.ALL_LANES);
         });
         if (!menu.getItems().isEmpty()) {
             menu.show(pane, e.getScreenX(), e.getScreenY());
         }
     }
 
-    private MenuItem item(Action action) {
-        MenuItem item = new MenuItem(action.title());
-        item.setMnemonicParsing(false);
-        item.setOnAction(e -> run.accept(action));
-        return item;
+    private void offer(Action... actions) {
+        for (Action action : actions) {
+            menu.getItems().add(Controls.item(action.title(), () -> run.accept(action)));
+        }
     }
 
     void showAll() {

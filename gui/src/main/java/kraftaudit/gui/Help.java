@@ -2,7 +2,6 @@ package kraftaudit.gui;
 
 import java.util.List;
 import java.util.Set;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TitledPane;
@@ -51,15 +50,12 @@ final class Help {
         GridPane grid = new GridPane();
         grid.setHgap(14);
         grid.setVgap(4);
-        Label head = new Label(title);
-        head.getStyleClass().add("section");
-        grid.add(head, 0, 0, 2, 1);
+        grid.add(Controls.label(title, "section"), 0, 0, 2, 1);
         return grid;
     }
 
     private static void line(GridPane grid, String keys, String words) {
-        Label key = new Label(keys);
-        key.getStyleClass().add("key");
+        Label key = Controls.label(keys, "key");
         Label what = new Label(words);
         // Otherwise a narrow window would cut them off rather than scroll.
         key.setMinWidth(Region.USE_PREF_SIZE);
@@ -82,8 +78,7 @@ final class Help {
         int count = 0;
         for (Look look : Look.values()) {
             if (look.form() != Look.Form.HIDDEN && !Set.of(Look.NEXT_EPOCH, Look.CREATED, Look.DELETED).contains(look)) {
-                HBox line = new HBox(8, Icons.sign(look, palette), new Label(TimelineSvg.words(look)));
-                line.setAlignment(Pos.CENTER_LEFT);
+                HBox line = Controls.row(8, Icons.sign(look, palette), new Label(TimelineSvg.words(look)));
                 grid.add(line, count % SIGNS_IN_A_ROW, 1 + count / SIGNS_IN_A_ROW);
                 count++;
             }

@@ -104,15 +104,13 @@ final class HexPane extends ListView<HexPane.Line> {
                 return;
             }
             HBox box = new HBox();
-            Label position = new Label(String.format(java.util.Locale.ROOT, "%s%" + digits + "d ", line.gap() ? "…" : " ",
-                line.position()));
-            position.getStyleClass().addAll("mono", "faint");
+            Label position = Controls.label(String.format(java.util.Locale.ROOT, "%s%" + digits + "d ", line.gap() ? "…" : " ",
+                line.position()), "mono", "faint");
             box.getChildren().add(position);
             StringBuilder characters = new StringBuilder(" ");
             for (int i = 0; i < line.bytes().size(); i++) {
                 long at = line.position() + i;
-                Label digits = new Label(line.bytes().get(i) + (i == 7 && perLine > 8 ? "  " : " "));
-                digits.getStyleClass().add("mono");
+                Label digits = Controls.label(line.bytes().get(i) + (i == 7 && perLine > 8 ? "  " : " "), "mono");
                 if (isMarkedAt(at)) {
                     digits.getStyleClass().add("marked");
                 }
@@ -121,9 +119,8 @@ final class HexPane extends ListView<HexPane.Line> {
                 int value = Integer.parseInt(line.bytes().get(i), 16);
                 characters.append(value >= 0x20 && value < 0x7f ? (char) value : '·');
             }
-            Label text = new Label("   ".repeat(perLine - line.bytes().size())
-                + (perLine > 8 && line.bytes().size() < 8 ? " " : "") + characters);
-            text.getStyleClass().addAll("mono", "faint");
+            Label text = Controls.label("   ".repeat(perLine - line.bytes().size())
+                + (perLine > 8 && line.bytes().size() < 8 ? " " : "") + characters, "mono", "faint");
             box.getChildren().add(text);
             setGraphic(box);
             setAccessibleText("position " + line.position() + ": " + String.join(" ", line.bytes()));

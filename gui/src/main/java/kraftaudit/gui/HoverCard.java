@@ -16,16 +16,14 @@ final class HoverCard extends VBox {
     private static final double AWAY = 16;
 
     private final Label title = FactGrid.text("", "strong");
-    private final Label when = new Label();
+    private final Label when = Controls.label("", "mono");
     private final Label where = FactGrid.text("", "small");
     private final Label meaning = FactGrid.text("", "small");
-    private final Label hint = new Label("Click: select · Double click: zoom in · Right click: menu");
+    private final Label hint = Controls.label("Click: select · Double click: zoom in · Right click: menu", "hint");
 
     HoverCard() {
         getStyleClass().add("card");
         setId("card");
-        when.getStyleClass().add("mono");
-        hint.getStyleClass().add("hint");
         title.setMaxWidth(340);
         where.setMaxWidth(340);
         meaning.setMaxWidth(340);

@@ -32,11 +32,6 @@ final class Icons {
         return button;
     }
 
-    /** The sign of a note of the user. */
-    static Node note() {
-        return new FontIcon(Feather.EDIT_3);
-    }
-
     /** The pattern of a commit status. */
     static Node status(Status status, Palette palette) {
         return sign(switch (status) {

@@ -8,10 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import kraftaudit.audit.timeline.Fact;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Item;
@@ -111,8 +109,6 @@ final class Legend extends FlowPane {
     }
 
     private void add(Node picture, String meaning) {
-        HBox sign = new HBox(4, picture, FactGrid.text(meaning, "small"));
-        sign.setAlignment(Pos.CENTER_LEFT);
-        getChildren().add(sign);
+        getChildren().add(Controls.row(4, picture, FactGrid.text(meaning, "small")));
     }
 }

@@ -61,7 +61,7 @@ final class MainWindow extends StackPane {
     private final Executor queries = worker("query");
     private final BorderPane root = new BorderPane();
     private final TabPane tabs = new TabPane();
-    private final Label status = new Label();
+    private final Label status = Controls.label("", "status");
     private final ToolBarPane tools;
     private Remembered remembered;
     private Palette palette;
@@ -100,7 +100,6 @@ final class MainWindow extends StackPane {
             root.setCenter(tabs.getTabs().isEmpty() ? Welcome.of(this) : tabs);
         });
         status.setId("status");
-        status.getStyleClass().add("status");
         status.setMaxWidth(Double.MAX_VALUE);
         status.visibleProperty().bind(status.textProperty().isNotEmpty());
         status.managedProperty().bind(status.visibleProperty());
@@ -135,10 +134,6 @@ final class MainWindow extends StackPane {
                 work.run();
             });
         };
-    }
-
-    WindowServices services() {
-        return services;
     }
 
     // ---- opening ----
@@ -319,10 +314,9 @@ final class MainWindow extends StackPane {
 
     /** Shows a problem on a sheet; what is open stays open. */
     void tell(Problem problem) {
-        Button close = new Button("Close");
+        Button close = Controls.button("Close", sheets::close);
         close.setDefaultButton(true);
         close.setCancelButton(true);
-        close.setOnAction(e -> sheets.close());
         VBox sheet = problem.shown(close);
         sheet.setId("told");
         sheets.show(sheet, close);

@@ -7,21 +7,12 @@ import javafx.scene.control.TextField;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.timeline.Group;
+import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.gui.model.Session;
 
 /** The sheets that open for the cursor or the selection: the description of the quorum, a recovery, and a note. */
-final class MomentActions {
-    private final CaptureInput capture;
-    private final ClusterViewModel model;
-    private final WindowServices services;
-
-    MomentActions(CaptureInput capture, ClusterViewModel model, WindowServices services) {
-        this.capture = capture;
-        this.model = model;
-        this.services = services;
-    }
-
+record MomentActions(CaptureInput capture, ClusterViewModel model, WindowServices services) {
     /** Shows what the command {@code describe} prints for the moment under the cursor. */
     void describe() {
         long h = model.cursor().get();
@@ -56,7 +47,7 @@ final class MomentActions {
             services.sheets().close();
             note(h, text.getText());
         });
-        services.sheets().show("write-note", "Note at high watermark " + Digits.grouped(h), text, text, keep);
+        services.sheets().show("write-note", "Note at high watermark " + Names.number(h), text, text, keep);
     }
 
     void note(long h, String text) {

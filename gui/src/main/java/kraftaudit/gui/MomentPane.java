@@ -33,6 +33,8 @@ import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
 import kraftaudit.replay.copy.VoterSet;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The quorum at the cursor: committed and appended voters, leader, levels and proofs, and what changed since the pin. */
 final class MomentPane extends VBox {
@@ -79,8 +81,7 @@ final class MomentPane extends VBox {
         QuorumMoment moment = QuorumMoment.of(model.report().cluster(), h);
         if (moment.branches().isEmpty()) {
             body.getChildren().add(FactGrid.text("No copy reaches high watermark " + h + ".", "small"));
-        }
-        if (!moment.branches().isEmpty()) {
+        } else {
             body.getChildren().add(voters(moment));
         }
         for (QuorumMoment.OnBranch on : moment.branches()) {
@@ -98,7 +99,7 @@ final class MomentPane extends VBox {
 
     private static Node noted(Session.Note written) {
         Label words = FactGrid.text(written.text(), "plain");
-        HBox box = new HBox(8, Icons.note(), words);
+        HBox box = new HBox(8, new FontIcon(Feather.EDIT_3), words);
         box.getStyleClass().add("note");
         return box;
     }
@@ -188,9 +189,7 @@ final class MomentPane extends VBox {
         }
         if (h > 0 && !on.branch().copies().isEmpty()) {
             Locator at = Locator.offset(on.branch().copies().get(0), h - 1);
-            Hyperlink record = new Hyperlink("show " + at.text());
-            record.setOnAction(e -> show.accept(at));
-            box.getChildren().add(record);
+            box.getChildren().add(Controls.link("show " + at.text(), () -> show.accept(at)));
         }
         return box;
     }

@@ -35,8 +35,8 @@ final class Paragraphs extends VBox {
 
     /** The name of an urgency, in its colour. */
     static Label badge(Urgency urgency) {
-        Label badge = new Label(urgency.label());
-        badge.getStyleClass().addAll("badge", isGrave(urgency) ? "grave" : urgency.isPressing() ? "risky" : "calm");
+        String tone = isGrave(urgency) ? "grave" : urgency.isPressing() ? "risky" : "calm";
+        Label badge = Controls.label(urgency.label(), "badge", tone);
         badge.setMinWidth(USE_PREF_SIZE);
         return badge;
     }
@@ -110,21 +110,15 @@ final class Paragraphs extends VBox {
     }
 
     void link(String words, Runnable action) {
-        Hyperlink link = new Hyperlink(CanvasPen.printable(words));
-        link.setMnemonicParsing(false);
+        Hyperlink link = Controls.link(words, action);
         link.setWrapText(true);
         link.setMinSize(0, USE_PREF_SIZE);
-        link.setOnAction(e -> {
-            link.setVisited(false);
-            action.run();
-        });
         add(link);
     }
 
     /** Adds a numbered item, and returns the column for its content. */
     Paragraphs item(String number) {
-        Label label = new Label(number);
-        label.getStyleClass().addAll("strong", "step-number");
+        Label label = Controls.label(number, "strong", "step-number");
         Paragraphs content = new Paragraphs();
         content.setMinWidth(0);
         HBox.setHgrow(content, Priority.ALWAYS);

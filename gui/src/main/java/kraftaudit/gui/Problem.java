@@ -48,9 +48,7 @@ record Problem(String title, String advice, String details) {
 
     /** The problem as a page, with buttons for what to do next. */
     VBox shown(Button... ways) {
-        Label head = new Label(CanvasPen.printable(title));
-        head.getStyleClass().add("problem-title");
-        head.setWrapText(true);
+        Label head = FactGrid.text(title, "problem-title");
         Label what = new Label(CanvasPen.printable(advice.replace("\n", "\u2028")).replace('\u2028', '\n'));
         what.setWrapText(true);
         what.setMaxWidth(680);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.application.Platform;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -44,11 +43,9 @@ final class RecoverSheet {
         voters.setText(cluster.series().current().stream().filter(copy -> copy.id().nodeId().isPresent())
             .map(copy -> copy.id().nodeId().getAsInt())
             .filter(this::isVoter).distinct().sorted().map(String::valueOf).collect(Collectors.joining(",")));
-        Button make = new Button("Show the plan");
+        Button make = Controls.button("Show the plan", this::fill);
         make.setDefaultButton(true);
-        make.setOnAction(e -> fill());
-        HBox ask = new HBox(8, new Label("New voters, with new addresses, such as 1,2=host2:9093:"), voters, make);
-        ask.setAlignment(Pos.CENTER_LEFT);
+        HBox ask = Controls.row(8, new Label("New voters, with new addresses, such as 1,2=host2:9093:"), voters, make);
         services.sheets().show("recover", "Bring the quorum back" + from.map(copy -> " from " + copy).orElse(""),
             new VBox(10, ask, plan), voters);
         fill();

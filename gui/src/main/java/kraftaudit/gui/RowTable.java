@@ -19,7 +19,6 @@ import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
@@ -64,7 +63,7 @@ final class RowTable<T> extends VBox {
     private final List<Column<T>> columns;
     private final Executor executor;
     private final TableView<T> table = new TableView<>();
-    private final Label note = new Label();
+    private final Label note = Controls.label("", "small");
     private final Label empty = FactGrid.text("", "small");
     private final TextField filter = new TextField();
     private final HBox bar = new HBox(6);
@@ -104,7 +103,6 @@ final class RowTable<T> extends VBox {
                 copy();
             }
         });
-        note.getStyleClass().add("small");
         note.setId(id + "-note");
         note.setWrapText(true);
         note.setMinSize(0, USE_PREF_SIZE);
@@ -159,10 +157,8 @@ final class RowTable<T> extends VBox {
     }
 
     private static Button button(String id, Feather icon, String name, Runnable action) {
-        Button button = Icons.button(new Button(), icon, name);
+        Button button = Controls.flat(icon, name, action);
         button.setId(id);
-        button.getStyleClass().add("flat");
-        button.setOnAction(e -> action.run());
         return button;
     }
 
@@ -173,9 +169,7 @@ final class RowTable<T> extends VBox {
         menu.setMinWidth(USE_PREF_SIZE);
         for (int i = 0; i < columns.size(); i++) {
             int index = i;
-            MenuItem item = new MenuItem("by " + columns.get(i).title());
-            item.setOnAction(e -> sortBy(index));
-            menu.getItems().add(item);
+            menu.getItems().add(Controls.item("by " + columns.get(i).title(), () -> sortBy(index)));
         }
         return menu;
     }

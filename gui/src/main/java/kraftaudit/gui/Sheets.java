@@ -59,12 +59,9 @@ final class Sheets {
      * @param first gets the focus; null for the Close button
      */
     void show(String id, String title, Node content, Node first, Button... buttons) {
-        Label head = new Label(title);
-        head.getStyleClass().add("problem-title");
-        head.setWrapText(true);
-        Button close = new Button("Close");
+        Label head = FactGrid.text(title, "problem-title");
+        Button close = Controls.button("Close", this::close);
         close.setCancelButton(true);
-        close.setOnAction(e -> close());
         HBox row = new HBox(8, buttons);
         row.getChildren().add(close);
         row.setAlignment(Pos.CENTER_RIGHT);

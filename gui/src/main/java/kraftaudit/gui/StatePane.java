@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
@@ -137,10 +136,7 @@ final class StatePane extends ScrollPane {
             VBox fact = fact(trouble, English.count(episodes.size(), "partition"), CanvasPen.printable(topics(episodes.stream()
                 .collect(Collectors.groupingBy(episode -> episode.partition().orElseThrow().topic().name(),
                 Collectors.counting())))), Optional.empty());
-            Hyperlink all = new Hyperlink("List them");
-            all.getStyleClass().add("small");
-            all.setOnAction(e -> list.accept(model.cursor().get() - 1));
-            fact.getChildren().add(all);
+            fact.getChildren().add(Controls.link("List them", () -> list.accept(model.cursor().get() - 1), "small"));
         }
     }
 
@@ -165,7 +161,7 @@ final class StatePane extends ScrollPane {
 
     /** A zero checkpoint has no offset. */
     static String at(long offset) {
-        return offset < 0 ? ", by the zero checkpoint" : ", offset " + Digits.grouped(offset);
+        return offset < 0 ? ", by the zero checkpoint" : ", offset " + Names.number(offset);
     }
 
     private VBox fact(String question, String answer, String reason, Optional<Status> status) {

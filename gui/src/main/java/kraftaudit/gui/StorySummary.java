@@ -8,7 +8,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import javafx.geometry.Pos;
 import javafx.scene.layout.HBox;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Finding;
@@ -54,9 +53,8 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
 
     private void diagnosis(Paragraphs out, Diagnosis diagnosis, boolean inBanner) {
         if (!inBanner) {
-            HBox head = new HBox(8, Paragraphs.badge(diagnosis.urgency()),
+            HBox head = Controls.row(8, Paragraphs.badge(diagnosis.urgency()),
                 FactGrid.text(EntryWords.of(new Entry.Diagnosed(diagnosis)).when(), "small"));
-            head.setAlignment(Pos.CENTER_LEFT);
             out.add(head);
             out.text(diagnosis.summary(), "strong");
         }

@@ -33,21 +33,7 @@ import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.health.Incident;
 
 /** Writes the content of the details pane for whatever has the focus. */
-final class Summaries {
-    private final Exploration exploration;
-    private final Answers answers;
-    private final ClusterAnswers cluster;
-    private final StorySummary stories;
-    private final Links links;
-
-    Summaries(Exploration exploration, Answers answers, ClusterAnswers cluster, StorySummary stories, Links links) {
-        this.exploration = exploration;
-        this.answers = answers;
-        this.cluster = cluster;
-        this.links = links;
-        this.stories = stories;
-    }
-
+record Summaries(Exploration exploration, Answers answers, ClusterAnswers cluster, StorySummary stories, Links links) {
     Paragraphs write() {
         Paragraphs out = new Paragraphs();
         Focus focus = exploration.focus().get();

@@ -55,12 +55,6 @@ final class SummaryPane extends VBox {
     }
 
     private Hyperlink link(String name, Node heading) {
-        Hyperlink link = new Hyperlink(name);
-        link.getStyleClass().add("small");
-        link.setOnAction(e -> {
-            link.setVisited(false);
-            Sheets.scrollTo(scroll, heading.getBoundsInParent().getMinY());
-        });
-        return link;
+        return Controls.link(name, () -> Sheets.scrollTo(scroll, heading.getBoundsInParent().getMinY()), "small");
     }
 }

@@ -91,14 +91,9 @@ final class Tables {
     }
 
     private Hyperlink showAll() {
-        Hyperlink link = new Hyperlink("Show all");
-        link.getStyleClass().add("small");
+        Hyperlink link = Controls.link("Show all", exploration::showAll, "small");
         link.visibleProperty().bind(narrowed);
         link.managedProperty().bind(narrowed);
-        link.setOnAction(e -> {
-            link.setVisited(false);
-            exploration.showAll();
-        });
         return link;
     }
 

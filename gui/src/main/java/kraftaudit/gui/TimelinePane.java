@@ -20,6 +20,7 @@ import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.Picture;
 import kraftaudit.audit.timeline.Timeline;
+import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.health.Incident;
 
@@ -116,10 +117,6 @@ final class TimelinePane extends Region {
     /** Width of the lanes without their names, in pixels. */
     double plotWidth() {
         return Math.max(50, canvas.getWidth() / textScale - GUTTER - MARGIN - ending.width());
-    }
-
-    double rulerHeight() {
-        return RULER;
     }
 
     private double viewHeight() {
@@ -270,7 +267,7 @@ final class TimelinePane extends Region {
         overlay.cursor(model.pin().get(), model.x(model.pin().get()), "pin", palette.stroke(Look.PENDING), true, lanesEnd);
         String clock = model.viewport().get().axis() == Axis.TIME ? Digits.clock(model) : "";
         overlay.cursor(model.cursor().get(), model.viewport().get().x(model.cursorPlace()), clock.isEmpty()
-            ? Digits.grouped(model.cursor().get()) : clock,
+            ? Names.number(model.cursor().get()) : clock,
             palette.text(), false, lanesEnd);
         measure().ifPresent(marked -> overlay.measure(marked, lanesEnd));
         gc.restore();

@@ -94,15 +94,7 @@ final class ToolBarPane extends ToolBar {
     }
 
     private Button button(Action action, Feather icon) {
-        Button button = Icons.button(new Button(), icon, action.title());
-        button.getStyleClass().add("flat");
-        button.setOnAction(e -> action.run(window()));
-        return button;
-    }
-
-    /** Buttons are created before the constructor has set the field. */
-    private MainWindow window() {
-        return window;
+        return Controls.flat(icon, action.title(), () -> action.run(window));
     }
 
     private MenuItem item(Action action, String id) {
@@ -110,10 +102,8 @@ final class ToolBarPane extends ToolBar {
     }
 
     private static MenuItem item(String text, String id, Runnable action) {
-        MenuItem item = new MenuItem(text);
-        item.setMnemonicParsing(false);
+        MenuItem item = Controls.item(text, action);
         item.setId(id);
-        item.setOnAction(e -> action.run());
         return item;
     }
 

@@ -39,7 +39,8 @@ final class VerdictBanner extends VBox {
     VerdictBanner(Answers answers, ClusterAnswers cluster, Optional<QuorumTable> table, boolean differ) {
         getStyleClass().addAll("verdict", tone(answers));
         setId("verdict");
-        Label headline = headline(answers.triage().urgency().map(urgency -> urgency.label() + "  ").orElse("") + answers.lead());
+        String urgency = answers.triage().urgency().map(worst -> worst.label() + "  ").orElse("");
+        Label headline = Paragraphs.whole(FactGrid.unmarked(urgency + answers.lead()), "headline");
         FlowPane facts = new FlowPane(28, 2);
         facts.getChildren().addAll(facts(cluster.committedVoters()));
         boolean applies = cluster.kip1262().state() != Readiness.State.NOT_NEEDED;
@@ -57,14 +58,6 @@ final class VerdictBanner extends VBox {
         Region rest = Paragraphs.coded(examined.collect(Collectors.joining(" ")), "plain");
         facts.getChildren().add(more(rest));
         getChildren().addAll(headline, rest, facts);
-    }
-
-    private static Label headline(String sentence) {
-        Label headline = new Label(CanvasPen.printable(FactGrid.unmarked(sentence)));
-        headline.setWrapText(true);
-        headline.getStyleClass().add("headline");
-        headline.setMinSize(0, USE_PREF_SIZE);
-        return headline;
     }
 
     /** A link that shows or hides the other sentences. */
@@ -104,10 +97,8 @@ final class VerdictBanner extends VBox {
     }
 
     private static HBox fact(String question, String answer, String reason) {
-        Label name = new Label(question);
-        name.getStyleClass().add("small");
-        Label words = new Label(CanvasPen.printable(answer));
-        words.getStyleClass().add("answer");
+        Label name = Controls.label(question, "small");
+        Label words = Controls.label(CanvasPen.printable(answer), "answer");
         HBox both = new HBox(7, name, words);
         Tooltip.install(both, new Tooltip(CanvasPen.printable(FactGrid.unmarked(reason))));
         return both;

@@ -8,7 +8,6 @@ import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 import kraftaudit.audit.words.IncidentWords;
@@ -35,19 +34,12 @@ final class ZoneMenu extends MenuButton {
         view.stream().flatMap(its -> its.model().report().textLogs().nodes().stream()).flatMap(node -> node.offsets().stream())
             .forEach(offset -> offered.putIfAbsent(offset, name(offset) + ", as in the text logs"));
         getItems().clear();
-        offered.forEach((zone, words) -> add(words, () -> window.zone(zone)));
-        add("Another zone …", this::ask);
+        offered.forEach((zone, words) -> getItems().add(Controls.item(words, () -> window.zone(zone))));
+        getItems().add(Controls.item("Another zone …", this::ask));
     }
 
     private static String name(ZoneId zone) {
         return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
-    }
-
-    private void add(String words, Runnable action) {
-        MenuItem item = new MenuItem(words);
-        item.setMnemonicParsing(false);
-        item.setOnAction(e -> action.run());
-        getItems().add(item);
     }
 
     private void ask() {

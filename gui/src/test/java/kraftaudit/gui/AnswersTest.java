@@ -37,7 +37,7 @@ class AnswersTest {
         TimelinePane pane = opened.view().timeline();
         return opened.get(() -> {
             Layout layout = pane.picture().layout();
-            assertTrue(pane.rulerHeight() + layout.height() <= pane.getHeight(), "a lane is sliced");
+            assertTrue(TimelinePane.RULER + layout.height() <= pane.getHeight(), "a lane is sliced");
             return layout.lines().stream().flatMap(line -> line.row().stream()).toList();
         });
     }

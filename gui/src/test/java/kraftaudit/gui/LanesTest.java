@@ -47,7 +47,7 @@ class LanesTest extends LostVoterChange {
             pane.currentRow(lines().indexOf(title));
             Layout.Line drawn = pane.picture().layout().lines().stream()
                 .filter(shown -> shown.group() == line.group() && shown.row().equals(line.row())).findFirst().orElseThrow();
-            return pane.localToScreen(drawn.left() + 40, pane.rulerHeight() + drawn.y() + drawn.height() / 2);
+            return pane.localToScreen(drawn.left() + 40, TimelinePane.RULER + drawn.y() + drawn.height() / 2);
         });
     }
 

@@ -43,10 +43,10 @@ abstract class LostVoterChange {
         TimelinePane pane = opened.view().timeline();
         return opened.get(() -> {
             double x = TimelinePane.GUTTER + model().viewport().get().x(place);
-            double y = pane.rulerHeight() / 2;
+            double y = TimelinePane.RULER / 2;
             for (var line : model().layout().get().lines()) {
                 if (line.row().isPresent() && line.row().get().lanes().stream().anyMatch(l -> l.name().equals(lane))) {
-                    y = pane.rulerHeight() + line.y() + line.height() / 2;
+                    y = TimelinePane.RULER + line.y() + line.height() / 2;
                 }
             }
             return pane.localToScreen(x, y);

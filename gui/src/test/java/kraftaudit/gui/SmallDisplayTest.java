@@ -106,7 +106,7 @@ class SmallDisplayTest {
             pane.model().fit();
             Layout.Line line = pane.picture().layout().lines().stream()
                 .filter(any -> any.row().filter(row -> row.name().equals("epochs")).isPresent()).findFirst().orElseThrow();
-            pane.showCard(TimelinePane.GUTTER + pane.model().x(20), pane.rulerHeight() + line.y() + line.height() / 2);
+            pane.showCard(TimelinePane.GUTTER + pane.model().x(20), TimelinePane.RULER + line.y() + line.height() / 2);
         });
         String card = opened.words("card");
         assertTrue(card.contains(TimeWords.second(first.timestampTo()))

@@ -1,0 +1,61 @@
+package kraftaudit.gui;
+
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.HBox;
+import org.kordamp.ikonli.feather.Feather;
+
+/** Makes the controls that many panes have. */
+final class Controls {
+    private Controls() {
+    }
+
+    static Label label(String words, String... styles) {
+        Label label = new Label(words);
+        label.getStyleClass().addAll(styles);
+        return label;
+    }
+
+    static Button button(String words, Runnable action) {
+        Button button = new Button(words);
+        button.setOnAction(e -> action.run());
+        return button;
+    }
+
+    /** A button that shows only its icon. */
+    static Button flat(Feather icon, String name, Runnable action) {
+        Button button = Icons.button(button("", action), icon, name);
+        button.getStyleClass().add("flat");
+        return button;
+    }
+
+    static MenuItem item(String words, Runnable action) {
+        MenuItem item = new MenuItem(words);
+        item.setMnemonicParsing(false);
+        item.setOnAction(e -> action.run());
+        return item;
+    }
+
+    /** A link that does not look visited after a click. */
+    static Hyperlink link(String words, Runnable action, String... styles) {
+        Hyperlink link = new Hyperlink(CanvasPen.printable(words));
+        link.getStyleClass().addAll(styles);
+        link.setMnemonicParsing(false);
+        link.setOnAction(e -> {
+            link.setVisited(false);
+            action.run();
+        });
+        return link;
+    }
+
+    /** Side by side, and centred on one line. */
+    static HBox row(double spacing, Node... parts) {
+        HBox row = new HBox(spacing, parts);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+}
