@@ -6,13 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftaudit.audit.casefile.Columns;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.written.Samples;
-import kraftaudit.audit.casefile.Columns;
 import org.junit.jupiter.api.Test;
 
 /** The documentation shows what the product does. {@code -Dgolden.rewrite=true} rewrites the generated parts. */
@@ -21,6 +23,8 @@ class DocumentationTest {
     private static final Path README = ROOT.resolve("README.md");
     private static final Path RULES = ROOT.resolve("docs/rules.md");
     private static final String HEAD = "| rule | severity | what holds |\n|---|---|---|\n";
+    /** A longer meaning of a column is printed only once. */
+    private static final int SHORT = 50;
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
@@ -56,12 +60,19 @@ class DocumentationTest {
             <!-- DocumentationTest writes this page from the resource casefile/columns.txt. -->
 
             A command prints the same table as the file of its name, `audit` that of `outcomes.csv`, and `voters --table` that of
-            `quorum.csv`. [Formats](formats.md) has the other tables.
+            `quorum.csv`. [Formats](formats.md) has the other tables. All tables here but `evidence.csv` begin with `cluster_id`,
+            from the meta.properties of the nodes.
             """);
+        Map<List<String>, String> explained = new HashMap<>();
         for (Columns.Table table : Columns.all()) {
             page.append("\n## ").append(String.join(", ", table.files())).append("\n\n| column | meaning |\n|---|---|\n");
-            table.columns().forEach(column -> page.append("| `%s` | %s |\n".formatted(column.get(0),
-                GeneratedPage.cell(column.get(1)))));
+            boolean ofCluster = table.columns().get(0).get(0).equals("cluster_id");
+            assertEquals(!table.files().contains("evidence.csv"), ofCluster, table.files()::toString);
+            for (List<String> column : table.columns().subList(ofCluster ? 1 : 0, table.columns().size())) {
+                String earlier = column.get(1).length() > SHORT ? explained.putIfAbsent(column, table.files().get(0)) : null;
+                page.append("| `%s` | %s |\n".formatted(column.get(0),
+                    earlier == null ? GeneratedPage.cell(column.get(1)) : "As in `" + earlier + "`."));
+            }
         }
         GeneratedPage.check("columns.md", page.toString());
     }

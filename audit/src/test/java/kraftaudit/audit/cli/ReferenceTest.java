@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The help and the reference in the manual show every command and option. */
 class ReferenceTest {
     private static final List<OptionGroup> COMMON = List.of(OptionGroup.INPUT, OptionGroup.OUTPUT);
+    private static final String USUAL = "[options] PATH...";
     private static final String TABLE = "\n| argument | meaning |\n|---|---|\n";
 
     private final Map<String, CommandLine> commands = CommandLineTool.whole().getSubcommands();
@@ -47,9 +50,8 @@ class ReferenceTest {
 
             <!-- ReferenceTest writes this page from the definitions of the commands. -->
 
-            `kraft-audit COMMAND --help` shows the same. [Commands](commands.md) says which one answers which question \
-            and lists the
-            exit codes and the forms of a moment. [Formats](formats.md) has the columns.
+            `kraft-audit COMMAND --help` shows the same. [Commands](commands.md) has the exit codes and the forms of a moment.
+            [Formats](formats.md) has the columns.
 
             | group | commands |
             |---|---|
@@ -60,31 +62,52 @@ class ReferenceTest {
             page.append("| %s | %s |\n".formatted(group.title(), links));
         }
         page.append("\nWithout a command, `--version` (`-V`) prints the version and `--help` (`-h`) the list of commands.\n");
-        page.append("\nUnless a command says otherwise, its PATHs are ").append(GeneratedPage.cell(InputOptions.PATHS))
-            .append(".\n\n").append(HelpLayout.MOMENTS).append('\n');
+        page.append("\nUnless a command says otherwise, it takes `" + USUAL + "`, and PATHs are ")
+            .append(GeneratedPage.cell(InputOptions.PATHS)).append(".\n");
         commands.forEach((name, command) -> command(name, command.getCommandSpec()));
+        page.append("\n## Shared options\n").append(TABLE).append(String.join("", shared()));
         COMMON.forEach(this::commonOptions);
         GeneratedPage.check("reference.md", page.toString());
+    }
+
+    /** The rows of options that mean the same in at least three commands. */
+    private Set<String> shared() {
+        Map<String, Long> counts = commands.values().stream()
+            .flatMap(command -> OptionGroup.OWN.options(command.getCommandSpec()).stream())
+            .collect(Collectors.groupingBy(ReferenceTest::row, TreeMap::new, Collectors.counting()));
+        counts.values().removeIf(count -> count < 3);
+        return counts.keySet();
     }
 
     private void command(String name, CommandSpec command) {
         page.append("\n## ").append(name).append("\n\n");
         page.append(GeneratedPage.cell(String.join("\n", command.usageMessage().description()).strip())).append("\n\n```\n");
-        page.append(String.join("\n", command.usageMessage().customSynopsis())).append("\n\n");
+        String synopsis = String.join("\n", command.usageMessage().customSynopsis());
+        if (!synopsis.equals("kraft-audit " + name + " " + USUAL)) {
+            page.append(synopsis).append("\n\n");
+        }
         HelpLayout.examples(command).forEach(example -> page.append(example.strip()).append('\n'));
-        page.append("```\n").append(TABLE);
+        page.append("```\n");
+        Set<String> shared = shared();
+        List<String> rows = new ArrayList<>();
         command.positionalParameters().stream().filter(parameter -> !parameter.hidden())
             .filter(parameter -> !List.of(parameter.description()).contains(InputOptions.PATHS))
-            .forEach(parameter -> row(parameter.paramLabel(), parameter));
-        OptionGroup.OWN.options(command).forEach(this::row);
+            .forEach(parameter -> rows.add(row(parameter.paramLabel(), parameter)));
+        OptionGroup.OWN.options(command).stream().map(ReferenceTest::row).filter(row -> !shared.contains(row)).forEach(rows::add);
+        List<String> others = new ArrayList<>(names(OptionGroup.OWN.options(command).stream()
+            .filter(option -> shared.contains(row(option))).toList()));
         for (OptionGroup group : COMMON) {
-            List<String> names = group.options(command).stream().map(option -> "`" + option.longestName() + "`").toList();
-            if (!names.isEmpty()) {
-                String anchor = group.title().toLowerCase(Locale.ROOT).replace(' ', '-');
-                String which = names.size() == common(group).size() ? "all of them" : String.join(", ", names);
-                page.append("| [%s](#%s) | %s |\n".formatted(group.title(), anchor, which));
-            }
+            String anchor = group.title().toLowerCase(Locale.ROOT).replace(' ', '-');
+            boolean all = group.options(command).size() == common(group).size();
+            others.addAll(all ? List.of("[%s](#%s)".formatted(group.name().toLowerCase(Locale.ROOT), anchor))
+                : names(group.options(command)));
         }
+        rows.add("| [shared](#shared-options) | " + String.join(", ", others) + " |\n");
+        page.append(TABLE).append(String.join("", rows));
+    }
+
+    private static List<String> names(List<OptionSpec> options) {
+        return options.stream().map(option -> "`" + option.longestName() + "`").toList();
     }
 
     private Map<String, OptionSpec> common(OptionGroup group) {
@@ -97,21 +120,21 @@ class ReferenceTest {
 
     private void commonOptions(OptionGroup group) {
         page.append("\n## ").append(group.title()).append('\n').append(TABLE);
-        common(group).values().forEach(this::row);
+        common(group).values().forEach(option -> page.append(row(option)));
     }
 
-    private void row(OptionSpec option) {
+    private static String row(OptionSpec option) {
         String names = String.join(", ", option.names());
         if (option.arity().min() > 0) {
             names += " " + option.paramLabel();
         } else if (option.arity().max() > 0) {
             names += "[=" + option.paramLabel() + "]";
         }
-        row(names, option);
+        return row(names, option);
     }
 
-    private void row(String names, ArgSpec argument) {
+    private static String row(String names, ArgSpec argument) {
         String meaning = GeneratedPage.cell(String.join(" ", argument.description()));
-        page.append("| `%s` | %s |\n".formatted(names.replace("|", "\\|"), meaning));
+        return "| `%s` | %s |\n".formatted(names.replace("|", "\\|"), meaning);
     }
 }
