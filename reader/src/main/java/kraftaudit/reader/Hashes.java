@@ -18,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.LongConsumer;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.threads.SecondThread;
 
 /**
  * Computes the SHA-256 of files while they are read. A scanned file is hashed from the same open file at the same time, so
@@ -91,9 +92,7 @@ public final class Hashes {
             return read;
         }
         FutureTask<Void> hashing = new FutureTask<>(() -> take(file, channel), null);
-        Thread thread = new Thread(hashing, "hash");
-        thread.setDaemon(true);
-        thread.start();
+        SecondThread.daemons("hash").newThread(hashing).start();
         try {
             return reading.get();
         } finally {

@@ -28,6 +28,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.IdentityFiles;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.reader.record.Schemas;
+import kraftaudit.reader.threads.SecondThread;
 
 /**
  * Reads everything in a capture: segments and checkpoints, several at a time, and the small text files. The result does not
@@ -145,11 +146,7 @@ public final class Reader {
      * Runs the work in this thread and in {@code threads - 1} others. What one of them throws is thrown here.
      */
     private static void inParallel(int threads, Runnable work) {
-        ExecutorService pool = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "scan");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService pool = Executors.newCachedThreadPool(SecondThread.daemons("scan"));
         try {
             List<Future<?>> others = new ArrayList<>();
             for (int i = 1; i < threads; i++) {

@@ -1,9 +1,5 @@
 package kraftaudit.audit.advice;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.process.Bundled;
 
 /** Puts tasks together with the shell functions that they call. */
 public final class Script {
@@ -107,10 +104,6 @@ public final class Script {
     }
 
     private static String resource(String name) {
-        try (InputStream in = Script.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return Bundled.text(Script.class, name);
     }
 }

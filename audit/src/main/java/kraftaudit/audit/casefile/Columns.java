@@ -1,13 +1,10 @@
 package kraftaudit.audit.casefile;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kraftaudit.audit.process.Bundled;
 
 /**
  * What the columns of a case folder's CSV files mean. The resource {@code columns.txt} has a section for each table; a column
@@ -24,7 +21,7 @@ public final class Columns {
     public static List<Table> all() {
         List<Table> tables = new ArrayList<>();
         Map<String, String> shared = new HashMap<>();
-        for (String section : text().split("\n\n")) {
+        for (String section : Bundled.text(Columns.class, "columns.txt").split("\n\n")) {
             List<String> lines = section.lines().toList();
             List<List<String>> columns = lines.stream().skip(1).map(line -> List.of(line.split(": ", 2)))
                 .map(cells -> cells.size() == 2 ? cells : List.of(cells.get(0), shared.get(cells.get(0)))).toList();
@@ -35,13 +32,5 @@ public final class Columns {
             }
         }
         return tables;
-    }
-
-    private static String text() {
-        try (InputStream in = Columns.class.getResourceAsStream("columns.txt")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

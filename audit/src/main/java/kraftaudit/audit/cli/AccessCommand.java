@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.changes.Rows;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.access.AccessQuery;
 import kraftaudit.replay.access.Hosts;
@@ -98,13 +99,8 @@ final class AccessCommand extends CaptureCommand {
     }
 
     @Override
-    public List<String> columns() {
-        return AccessRow.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("access", AccessRow.class);
+    public Formats formats() {
+        return new Formats(AccessRow.HEADER, Map.of("access", AccessRow.class));
     }
 
     @Override

@@ -38,16 +38,20 @@ final class ArchiveOptions {
     static final class CountConverter implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String value) {
-            try {
-                int count = Integer.parseInt(value.strip());
-                if (count >= 1) {
-                    return count;
-                }
-            } catch (NumberFormatException e) {
-                // reported below
-            }
-            throw new TypeConversionException("expected a number of at least 1, got '" + value + "'");
+            return atLeast(1, "a number", value);
         }
+    }
+
+    static int atLeast(int least, String what, String value) {
+        try {
+            int number = Integer.parseInt(value.strip());
+            if (number >= least) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // reported below
+        }
+        throw new TypeConversionException("expected " + what + " of at least " + least + ", got '" + value + "'");
     }
 
     /** A number of bytes, with or without a unit such as K for KiB. */

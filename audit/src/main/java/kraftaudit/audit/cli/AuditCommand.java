@@ -37,6 +37,7 @@ import kraftaudit.audit.report.PeriodSection;
 import kraftaudit.audit.report.Sarif;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.start.UpgradeChecks;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Timeline;
@@ -120,19 +121,10 @@ final class AuditCommand extends CaptureCommand {
     private AuditThreshold failOn = AuditThreshold.IRREGULAR;
 
     @Override
-    public List<String> columns() {
-        return AuditCsv.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("audit", Documents.AuditDocument.class, "captures", CapturesReport.CapturesDocument.class,
-            "manifest", Manifest.class, "settings", SettingsDocument.class);
-    }
-
-    @Override
-    public List<String> others() {
-        return List.of(
+    public Formats formats() {
+        return new Formats(AuditCsv.HEADER,
+            Map.of("audit", Documents.AuditDocument.class, "captures", CapturesReport.CapturesDocument.class,
+                "manifest", Manifest.class, "settings", SettingsDocument.class), List.of(
             "SARIF 2.1.0: a result for each finding with the bytes it is about, every rule, every file with its SHA-256.",
             "--output DIR: report.txt, report.html, columns.html, outcomes.csv (the CSV), findings.csv (only the findings, with "
                 + "a column locator), incidents.csv, coverage.csv, gaps.csv, "
@@ -142,7 +134,7 @@ final class AuditCommand extends CaptureCommand {
                 + "with --with-state state.csv, with --with-changes changes.csv and changes.txt. Everything but the manifest is "
                 + "the same for the same input, version and date. With --each: captures/NAME/ holds a case folder for each "
                 + "capture; summary.txt, summary.csv, summary.json, outcomes.csv and findings.csv cover all of them, with a "
-                + "column capture.");
+                + "column capture."));
     }
 
     @Override

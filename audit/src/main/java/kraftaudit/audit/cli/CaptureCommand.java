@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A command that works on a capture: it finds, reads and replays the files, then answers. */
-abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, Formats {
+abstract class CaptureCommand implements Callable<Integer>, OutputOptions.Has, Formats.Has {
     /** From this many log directories on, a capture is more likely several captures. */
     private static final int MANY = 50;
 

@@ -19,6 +19,7 @@ import kraftaudit.audit.changes.Rows;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.upgrades.Import;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.CoverageWords;
@@ -58,13 +59,8 @@ final class ChangesCommand extends CaptureCommand {
     private boolean details;
 
     @Override
-    public List<String> columns() {
-        return ChangeRow.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("changes", ChangeRow.class, "outages", OutageRow.class);
+    public Formats formats() {
+        return new Formats(ChangeRow.HEADER, Map.of("changes", ChangeRow.class, "outages", OutageRow.class));
     }
 
     @Override

@@ -2,9 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Script;
+import kraftaudit.audit.process.Bundled;
 import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;
@@ -96,10 +95,7 @@ final class CollectCommand implements Callable<Integer> {
         }
     }
 
-    private static String script() throws IOException {
-        try (InputStream in = CollectCommand.class.getResourceAsStream("collect.sh")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                .replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS));
-        }
+    private static String script() {
+        return Bundled.text(CollectCommand.class, "collect.sh").replace("@SHAPES@", Shape.forShell(ServerSettings.KEYS));
     }
 }

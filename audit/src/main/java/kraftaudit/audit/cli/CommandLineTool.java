@@ -268,9 +268,9 @@ public final class CommandLineTool {
 
     /** Adds the formats of a command to its help, above the examples. */
     private static void tellFormats(String name, CommandLine command) {
-        if (command.getCommand() instanceof Formats formats) {
+        if (command.getCommand() instanceof Formats.Has has) {
             CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
-            usage.footer(Stream.of(Stream.of("", "Formats:"), formats.help(name).stream(), Stream.of(usage.footer()))
+            usage.footer(Stream.of(Stream.of("", "Formats:"), has.formats().help(name).stream(), Stream.of(usage.footer()))
                 .flatMap(lines -> lines).toArray(String[]::new));
         }
     }
@@ -279,8 +279,8 @@ public final class CommandLineTool {
     static SortedMap<String, Class<?>> documents() {
         SortedMap<String, Class<?>> documents = new TreeMap<>();
         for (String name : COMMANDS.keySet()) {
-            if (command(name) instanceof Formats formats) {
-                documents.putAll(formats.documents());
+            if (command(name) instanceof Formats.Has has) {
+                documents.putAll(has.formats().documents());
             }
         }
         return documents;

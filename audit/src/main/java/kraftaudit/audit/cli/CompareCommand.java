@@ -11,6 +11,7 @@ import kraftaudit.audit.compare.Comparison;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.reader.record.Schemas;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,13 +27,8 @@ final class CompareCommand extends CaptureCommand {
     private FormatOption format;
 
     @Override
-    public List<String> columns() {
-        return CompareCsv.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("compare", CompareDocuments.CompareDocument.class);
+    public Formats formats() {
+        return new Formats(CompareCsv.HEADER, Map.of("compare", CompareDocuments.CompareDocument.class));
     }
 
     @Override

@@ -15,6 +15,7 @@ import kraftaudit.audit.report.DescribeText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,13 +42,8 @@ final class DescribeCommand extends CaptureCommand {
     private boolean replication;
 
     @Override
-    public List<String> columns() {
-        return DescribeCsv.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("describe", DescribeDocuments.DescribeDocument.class);
+    public Formats formats() {
+        return new Formats(DescribeCsv.HEADER, Map.of("describe", DescribeDocuments.DescribeDocument.class));
     }
 
     @Override

@@ -21,6 +21,7 @@ import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.usage.DiskDocument;
 import kraftaudit.audit.usage.DiskText;
 import kraftaudit.audit.words.Names;
@@ -57,13 +58,8 @@ final class DiskCommand extends CaptureCommand {
     private FailOnOption failOn;
 
     @Override
-    public List<String> columns() {
-        return DiskDocument.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("disk", DiskDocument.class);
+    public Formats formats() {
+        return new Formats(DiskDocument.HEADER, Map.of("disk", DiskDocument.class));
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.Pipe;
@@ -31,9 +30,7 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Prints everything in the files as it is on disk. */
 @Command(addMethodSubcommands = false, name = "dump", header = "every batch, record and damaged region, as it is on disk",
@@ -47,17 +44,13 @@ import picocli.CommandLine.Spec;
         "  kraft-audit dump node1 --from 120 --to 140 --status", "  kraft-audit dump node1 --at 02:13 --no-noop",
         "  kraft-audit dump --type PARTITION,TOPIC --format json node1/__cluster_metadata-0",
         "  kraft-audit dump /captures/incident-42 1609", "  kraft-audit dump /captures/incident-42 node1:offset=1609 --hex"})
-final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats {
+final class DumpCommand extends PrintingCommand implements Formats.Has {
     @Mixin
     private InputOptions input;
     @Mixin
     private FormatOption format;
     @Mixin
-    private OutputOptions output;
-    @Mixin
     private PeriodOptions period;
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--from", paramLabel = "OFFSET", converter = MomentConverter.OffsetOnly.class,
         description = "first offset; earlier batches are skipped")
@@ -100,18 +93,8 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
     private OutputStream out = OutputStream.nullOutputStream();
 
     @Override
-    public OutputOptions output() {
-        return output;
-    }
-
-    @Override
-    public List<String> columns() {
-        return Dump.COLUMNS;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("dump", Dump.class);
+    public Formats formats() {
+        return new Formats(Dump.COLUMNS, Map.of("dump", Dump.class));
     }
 
     /** Sets where the output goes. */
@@ -126,8 +109,8 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
         PathsAndLocator given = PathsAndLocator.of(input.paths());
         try (Archives archives = input.archives()) {
             Capture capture = CaptureFinder.findAny(archives.given(given.paths()));
-            capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE && !output.quiet()).forEach(file ->
-                CommandLineTool.problem(spec.commandLine().getErr(), "Not read: " + file.name() + " (" + file.note() + ")."));
+            capture.others().stream().filter(file -> file.kind() == FileKind.UNREADABLE && !output().quiet()).forEach(file ->
+                complain("Not read: " + file.name() + " (" + file.note() + ")."));
             Optional<Look> look = look(capture, given.locator());
             Optional<Period> offsets = period.ofOffsets();
             List<CaptureHistory> clusters = status || committed || offsets.isEmpty()
@@ -175,8 +158,8 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
         boolean times = part.timeFrom().isPresent();
         Set<Integer> keys = TypeNames.keys(types, settings.schemas().with(settings.profile()));
         boolean withBytes = hex || keys.contains(RowType.BYTES.key());
-        DumpOptions options = new DumpOptions(DumpOptions.Format.valueOf(format.format().name()), output.csvRaw(),
-            output.colour(), Math.max(from, times ? 0 : part.from()),
+        DumpOptions options = new DumpOptions(DumpOptions.Format.valueOf(format.format().name()), output().csvRaw(),
+            output().colour(), Math.max(from, times ? 0 : part.from()),
             Math.min(to.orElse(Long.MAX_VALUE), times ? Long.MAX_VALUE : part.last()), part.timeFrom().orElse(0),
             part.timeTo().orElse(Long.MAX_VALUE), new HashSet<>(epochs),
             keys, control, withoutNoOp, status || committed,
@@ -184,9 +167,9 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
             settings.profile());
         try {
             Dump.Done done = Dump.dump(capture, options, look, clusters, out, settings.threads());
-            done.problems().forEach(line -> CommandLineTool.problem(spec.commandLine().getErr(), line));
-            if (done.nothing() && done.problems().isEmpty() && !output.quiet()) {
-                CommandLineTool.problem(spec.commandLine().getErr(),
+            done.problems().forEach(this::complain);
+            if (done.nothing() && done.problems().isEmpty() && !output().quiet()) {
+                complain(
                     place.map(DumpCommand::named).map(text -> text + ": nothing is there")
                         .orElse("no records match these options"));
                 if (period.isGiven()) {
@@ -204,9 +187,9 @@ final class DumpCommand implements Callable<Integer>, OutputOptions.Has, Formats
 
     private void tellOfPeriod(List<CaptureHistory> clusters, Period part) throws IOException {
         for (CaptureHistory cluster : clusters) {
-            Stream.concat(MomentNotes.of(spec, cluster, true).stream(),
+            Stream.concat(MomentNotes.of(spec(), cluster, true).stream(),
                 MissingLog.outside(cluster, part.timeFrom(), part.timeTo()).stream())
-                .forEach(sentence -> CommandLineTool.problem(spec.commandLine().getErr(), sentence));
+                .forEach(this::complain);
         }
     }
 }

@@ -18,6 +18,7 @@ import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.report.CaptureSummary;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.SystemReason;
+import kraftaudit.reader.threads.SecondThread;
 
 /** Audits captures on their own, several at a time. One that fails does not stop the others. */
 final class EachCapture {
@@ -85,11 +86,7 @@ final class EachCapture {
      */
     static List<CaptureSummary> audit(List<Named> captures, int jobs, boolean csvRaw, Auditing auditing, IntConsumer told)
         throws InterruptedException {
-        ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, captures.size()), work -> {
-            Thread thread = new Thread(work, "audit");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService workers = Executors.newFixedThreadPool(Math.min(jobs, captures.size()), SecondThread.daemons("audit"));
         try {
             List<Future<CaptureSummary>> running = captures.stream()
                 .map(capture -> workers.submit(() -> guarded(capture, csvRaw, auditing))).toList();

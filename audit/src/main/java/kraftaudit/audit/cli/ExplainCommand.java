@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.logs.Explanation;
 import kraftaudit.audit.report.Glossary;
@@ -16,10 +15,7 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.replay.cluster.KnownMessage;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Explains rules and words of reports. */
 @Command(addMethodSubcommands = false, name = "explain", header = "what a term, a rule or an error of Kafka means",
@@ -28,26 +24,17 @@ import picocli.CommandLine.Spec;
         + "them. For an error message of Kafka, it gives the meaning and the next step.", ""},
     footer = {"", "Examples:", "  kraft-audit explain V10", "  kraft-audit explain ISR",
     "  kraft-audit explain high watermark", "  kraft-audit explain 'Stored node id 2 does not match previous node id 1'"})
-final class ExplainCommand implements Callable<Integer>, OutputOptions.Has {
+final class ExplainCommand extends PrintingCommand {
     private static final int LONGEST_INPUT = 1 << 20;
 
     @Parameters(paramLabel = "WORD", arity = "0..*", completionCandidates = Candidates.Words.class,
         description = "a rule id, a term from a report, or an error message of Kafka in quotes; - reads it from standard input")
     private List<String> words = List.of();
-    @Mixin
-    private OutputOptions output;
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public OutputOptions output() {
-        return output;
-    }
 
     @Override
     public Integer call() throws WrongUsage, IOException {
         String text = words.equals(List.of("-")) ? standardInput() : String.join(" ", words);
-        spec.commandLine().getOut().print(words.isEmpty() ? all() : explained(text, output.style()));
+        print(words.isEmpty() ? all() : explained(text, output().style()));
         return ExitCode.NOTHING;
     }
 
@@ -84,7 +71,7 @@ final class ExplainCommand implements Callable<Integer>, OutputOptions.Has {
     }
 
     private String all() {
-        Page page = new Page(output.style());
+        Page page = new Page(output().style());
         page.table(0, Glossary.words().stream().map(word -> List.of(word, Glossary.find(word).orElseThrow())).toList());
         return page.blank().line(0, 2, "Rules: kraft-audit rules lists them, kraft-audit explain V10 explains one.").toString();
     }

@@ -18,6 +18,7 @@ import kraftaudit.audit.incidents.IncidentsText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.health.Incident;
@@ -50,13 +51,8 @@ final class IncidentsCommand extends CaptureCommand {
     private FailOnOption failOn;
 
     @Override
-    public List<String> columns() {
-        return IncidentsCsv.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("incidents", IncidentsDocument.class);
+    public Formats formats() {
+        return new Formats(IncidentsCsv.HEADER, Map.of("incidents", IncidentsDocument.class));
     }
 
     @Override

@@ -201,15 +201,7 @@ final class InputOptions {
     static final class NodeIdConverter implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String value) {
-            try {
-                int id = Integer.parseInt(value.strip());
-                if (id >= 0) {
-                    return id;
-                }
-            } catch (NumberFormatException e) {
-                // reported below
-            }
-            throw new TypeConversionException("expected a node id of at least 0, got '" + value + "'");
+            return ArchiveOptions.atLeast(0, "a node id", value);
         }
     }
 }

@@ -22,6 +22,7 @@ import kraftaudit.audit.logs.LogsText;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.shell.Suggestions;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.Capture;
@@ -76,13 +77,8 @@ final class LogsCommand extends CaptureCommand {
     private List<KnownMessage> pasted = List.of();
 
     @Override
-    public List<String> columns() {
-        return LogsDocument.COLUMNS;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("logs", LogsDocument.class);
+    public Formats formats() {
+        return new Formats(LogsDocument.COLUMNS, Map.of("logs", LogsDocument.class));
     }
 
     @Override

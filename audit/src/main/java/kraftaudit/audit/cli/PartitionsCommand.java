@@ -22,6 +22,7 @@ import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,13 +61,8 @@ final class PartitionsCommand extends CaptureCommand {
     private FailOnOption failOn;
 
     @Override
-    public List<String> columns() {
-        return PartitionsDocument.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("partitions", PartitionsDocument.class);
+    public Formats formats() {
+        return new Formats(PartitionsDocument.HEADER, Map.of("partitions", PartitionsDocument.class));
     }
 
     @Override

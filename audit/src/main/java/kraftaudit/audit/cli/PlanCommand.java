@@ -29,6 +29,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.TriageTables;
 import kraftaudit.audit.report.TriageText;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,13 +58,8 @@ final class PlanCommand extends CaptureCommand {
     private boolean untried;
 
     @Override
-    public List<String> columns() {
-        return TriageTables.PLAN_COLUMNS;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("plan", PlanSteps.class);
+    public Formats formats() {
+        return new Formats(TriageTables.PLAN_COLUMNS, Map.of("plan", PlanSteps.class));
     }
 
     @Override

@@ -21,6 +21,7 @@ import kraftaudit.audit.recover.WantedVoter;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.CopyName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -86,13 +87,8 @@ final class RecoverCommand extends CaptureCommand {
     private Optional<OutputFolder> writing = Optional.empty();
 
     @Override
-    public List<String> columns() {
-        return List.of();
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("recover", PlanDocument.class, "recovery", RecoveryManifest.class);
+    public Formats formats() {
+        return new Formats(List.of(), Map.of("recover", PlanDocument.class, "recovery", RecoveryManifest.class));
     }
 
     @Override

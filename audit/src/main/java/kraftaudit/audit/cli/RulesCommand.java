@@ -3,7 +3,6 @@ package kraftaudit.audit.cli;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kraftaudit.audit.Rule;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Json;
@@ -12,51 +11,35 @@ import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Lists the rules. */
 @Command(addMethodSubcommands = false, name = "rules", header = "the catalogue of rules, or the page of one",
     synopsisHeading = "Usage: ", customSynopsis = "kraft-audit rules [options] [ID]",
     description = {"", "Every rule with its severity; with an ID the page of that rule, in Markdown.", ""},
     footer = {"", "Examples:", "  kraft-audit rules", "  kraft-audit rules V04"})
-final class RulesCommand implements Callable<Integer>, OutputOptions.Has, Formats {
+final class RulesCommand extends PrintingCommand implements Formats.Has {
     @Parameters(paramLabel = "ID", arity = "0..1", completionCandidates = Candidates.Words.class,
         description = "id of a rule, or a word that `explain` knows")
     private Optional<String> id = Optional.empty();
     @Mixin
     private FormatOption format;
-    @Mixin
-    private OutputOptions output;
-    @Spec
-    private CommandSpec spec;
 
     @Override
-    public OutputOptions output() {
-        return output;
-    }
-
-    @Override
-    public List<String> columns() {
-        return RulesReport.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("rules", Documents.RulesDocument.class);
+    public Formats formats() {
+        return new Formats(RulesReport.HEADER, Map.of("rules", Documents.RulesDocument.class));
     }
 
     @Override
     public Integer call() throws WrongUsage {
-        spec.commandLine().getOut().print(id.isPresent() ? one(id.get()) : all(Rules.ALL));
+        print(id.isPresent() ? one(id.get()) : all(Rules.ALL));
         return ExitCode.NOTHING;
     }
 
     private String all(List<Rule> rules) {
         return switch (format.format()) {
-            case TEXT -> RulesReport.text(output.style());
-            case CSV -> RulesReport.csv(output.csvRaw());
+            case TEXT -> RulesReport.text(output().style());
+            case CSV -> RulesReport.csv(output().csvRaw());
             case JSON -> Json.write(Documents.rules(rules));
         };
     }
@@ -66,6 +49,6 @@ final class RulesCommand implements Callable<Integer>, OutputOptions.Has, Format
             throw new WrongUsage("the page of a rule is Markdown text; --format " + format.format()
                 + " goes only with the list");
         }
-        return ExplainCommand.explained(wanted, output.style());
+        return ExplainCommand.explained(wanted, output().style());
     }
 }

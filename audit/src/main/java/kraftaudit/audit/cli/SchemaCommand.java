@@ -1,10 +1,8 @@
 package kraftaudit.audit.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import kraftaudit.audit.process.Bundled;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.shell.Suggestions;
 import picocli.CommandLine.Command;
@@ -30,15 +28,13 @@ final class SchemaCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public Integer call() throws WrongUsage, IOException {
+    public Integer call() throws WrongUsage {
         Set<String> names = CommandLineTool.documents().keySet();
         if (!names.contains(name)) {
             throw new WrongUsage("no schema '" + name + "'" + Suggestions.didYouMean(name, names) + " ("
                 + String.join(", ", names) + ")");
         }
-        try (InputStream in = Documents.class.getResourceAsStream(name + ".schema.json")) {
-            spec.commandLine().getOut().print(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        }
+        spec.commandLine().getOut().print(Bundled.text(Documents.class, name + ".schema.json"));
         return ExitCode.NOTHING;
     }
 }

@@ -19,6 +19,7 @@ import kraftaudit.audit.changes.StateText;
 import kraftaudit.audit.changes.Wanted;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Words;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.typed.MomentNotes;
 import kraftaudit.audit.upgrades.Migration;
 import kraftaudit.audit.words.MigrationWords;
@@ -51,13 +52,8 @@ final class StateCommand extends CaptureCommand {
     private boolean details;
 
     @Override
-    public List<String> columns() {
-        return StateRow.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("state", StateRow.class);
+    public Formats formats() {
+        return new Formats(StateRow.HEADER, Map.of("state", StateRow.class));
     }
 
     @Override

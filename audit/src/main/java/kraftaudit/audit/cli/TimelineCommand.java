@@ -5,13 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.TimelineCsv;
 import kraftaudit.audit.report.TimelineDocuments;
 import kraftaudit.audit.report.TimelineText;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Palette;
@@ -44,13 +45,7 @@ final class TimelineCommand extends CaptureCommand {
     }
 
     enum Over {
-        OFFSET(Axis.OFFSET), TIME(Axis.TIME);
-
-        private final Axis axis;
-
-        Over(Axis axis) {
-            this.axis = axis;
-        }
+        OFFSET, TIME;
 
         @Override
         public String toString() {
@@ -59,13 +54,7 @@ final class TimelineCommand extends CaptureCommand {
     }
 
     enum Theme {
-        LIGHT(Palette.LIGHT), DARK(Palette.DARK);
-
-        private final Palette palette;
-
-        Theme(Palette palette) {
-            this.palette = palette;
-        }
+        LIGHT, DARK;
 
         @Override
         public String toString() {
@@ -92,18 +81,9 @@ final class TimelineCommand extends CaptureCommand {
     private PeriodOptions period;
 
     @Override
-    public List<String> columns() {
-        return TimelineCsv.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("timeline", TimelineDocuments.TimelineDocument.class);
-    }
-
-    @Override
-    public List<String> others() {
-        return List.of("SVG: one picture without script, with titles for screen readers.");
+    public Formats formats() {
+        return new Formats(TimelineCsv.HEADER, Map.of("timeline", TimelineDocuments.TimelineDocument.class),
+            List.of("SVG: one picture without script, with titles for screen readers."));
     }
 
     @Override
@@ -123,11 +103,12 @@ final class TimelineCommand extends CaptureCommand {
         for (int i = 0; i < parts.size(); i++) {
             timelines.set(i, whole.get(i).within(parts.get(i)));
         }
+        Axis axis = over == Over.TIME ? Axis.TIME : Axis.OFFSET;
         print(switch (format) {
-            case TEXT -> TimelineText.render(whole, parts, over.axis, output().style());
+            case TEXT -> TimelineText.render(whole, parts, axis, output().style());
             case CSV -> TimelineCsv.render(timelines, output().csvRaw());
             case JSON -> Json.write(TimelineDocuments.of(timelines));
-            case SVG -> TimelineSvg.svg(timelines, over.axis, width, theme.palette);
+            case SVG -> TimelineSvg.svg(timelines, axis, width, theme == Theme.DARK ? Palette.DARK : Palette.LIGHT);
         });
         return ExitCode.NOTHING;
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kraftaudit.audit.evidence.Verification;
 import kraftaudit.audit.evidence.VerificationText;
 import kraftaudit.audit.files.ArchiveRefused;
@@ -20,10 +19,8 @@ import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.reader.capture.SystemReason;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks a case folder and its evidence. */
 @Command(addMethodSubcommands = false, name = "verify",
@@ -32,7 +29,7 @@ import picocli.CommandLine.Spec;
     description = {"", "Checks that no file of a case folder was changed, removed or added. With PATHs, it also checks that",
         "they are the evidence that was audited. It names each difference, and then exits with 1.", ""},
     footer = {"", "Examples:", "  kraft-audit verify case-42", "  kraft-audit verify case-42 /captures/incident-42"})
-final class VerifyCommand implements Callable<Integer>, OutputOptions.Has, Formats {
+final class VerifyCommand extends PrintingCommand implements Formats.Has {
     @Parameters(index = "0", paramLabel = "CASE-FOLDER", description = "a folder that audit --output wrote")
     private Path folder;
 
@@ -48,24 +45,10 @@ final class VerifyCommand implements Callable<Integer>, OutputOptions.Has, Forma
     private FormatOption format;
     @Mixin
     private ArchiveOptions archiveOptions;
-    @Mixin
-    private OutputOptions output;
-    @Spec
-    private CommandSpec spec;
 
     @Override
-    public OutputOptions output() {
-        return output;
-    }
-
-    @Override
-    public List<String> columns() {
-        return VerificationText.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("verify", Verification.class);
+    public Formats formats() {
+        return new Formats(VerificationText.HEADER, Map.of("verify", Verification.class));
     }
 
     @Override
@@ -90,9 +73,9 @@ final class VerifyCommand implements Callable<Integer>, OutputOptions.Has, Forma
         } catch (IOException unreadable) {
             return refuse(folder + ": " + SystemReason.of(unreadable));
         }
-        spec.commandLine().getOut().print(switch (format.format()) {
-            case TEXT -> VerificationText.text(result, output.style());
-            case CSV -> VerificationText.csv(result, output.csvRaw());
+        print(switch (format.format()) {
+            case TEXT -> VerificationText.text(result, output().style());
+            case CSV -> VerificationText.csv(result, output().csvRaw());
             case JSON -> Json.write(result);
         });
         return result.verified() ? ExitCode.NOTHING : ExitCode.FINDINGS;
@@ -120,7 +103,7 @@ final class VerifyCommand implements Callable<Integer>, OutputOptions.Has, Forma
     }
 
     private int refuse(String problem) {
-        CommandLineTool.problem(spec.commandLine().getErr(), problem);
+        complain(problem);
         return ExitCode.INPUT;
     }
 }

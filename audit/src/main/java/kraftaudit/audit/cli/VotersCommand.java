@@ -20,6 +20,7 @@ import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.VotersText;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.shell.Formats;
 import kraftaudit.audit.voters.QuorumDocument;
 import kraftaudit.audit.voters.QuorumText;
 import kraftaudit.audit.watermarks.AnswerThen;
@@ -53,19 +54,10 @@ final class VotersCommand extends CaptureCommand {
     private boolean details;
 
     @Override
-    public List<String> columns() {
-        return VotersCsv.HEADER;
-    }
-
-    @Override
-    public Map<String, Class<?>> documents() {
-        return Map.of("voters", Documents.VotersDocument.class, "quorum", QuorumDocument.class);
-    }
-
-    @Override
-    public List<String> others() {
-        return List.of("With --table the columns are " + String.join(", ", QuorumDocument.HEADER)
-            + ", and the schema is `kraft-audit schema quorum`.");
+    public Formats formats() {
+        return new Formats(VotersCsv.HEADER, Map.of("voters", Documents.VotersDocument.class, "quorum", QuorumDocument.class),
+            List.of("With --table the columns are " + String.join(", ", QuorumDocument.HEADER)
+            + ", and the schema is `kraft-audit schema quorum`."));
     }
 
     @Override

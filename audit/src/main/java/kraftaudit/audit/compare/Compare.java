@@ -27,7 +27,7 @@ public final class Compare {
      */
     public static Comparison compare(CaptureHistory history, Schemas schemas, Set<String> wrong) {
         Forks forks = Forks.read(history, schemas);
-        return new Comparison(history, Pairs.of(history, schemas), forks.branches(), forks.clashes(), claimedTwice(history),
+        return new Comparison(history, Pairs.of(history), forks.branches(), forks.clashes(), claimedTwice(history),
             Recovering.recovery(history, wrong));
     }
 

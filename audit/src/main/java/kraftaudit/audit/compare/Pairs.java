@@ -14,7 +14,6 @@ import kraftaudit.reader.batch.Fingerprints;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
-import kraftaudit.reader.record.Schemas;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
@@ -23,16 +22,14 @@ import kraftaudit.replay.copy.HeldOffsets;
 /** Compares every copy with every other one. */
 final class Pairs {
     private final CaptureHistory history;
-    private final Schemas schemas;
     private final Map<String, Optional<RecordAt>> records = new HashMap<>();
 
-    private Pairs(CaptureHistory history, Schemas schemas) {
+    private Pairs(CaptureHistory history) {
         this.history = history;
-        this.schemas = schemas;
     }
 
-    static List<PairOfCopies> of(CaptureHistory history, Schemas schemas) {
-        Pairs pairs = new Pairs(history, schemas);
+    static List<PairOfCopies> of(CaptureHistory history) {
+        Pairs pairs = new Pairs(history);
         List<PairOfCopies> all = new ArrayList<>();
         List<CopyHistory> copies = history.copies();
         for (int i = 0; i < copies.size(); i++) {

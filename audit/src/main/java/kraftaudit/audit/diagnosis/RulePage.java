@@ -1,13 +1,10 @@
 package kraftaudit.audit.diagnosis;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Rule;
+import kraftaudit.audit.process.Bundled;
 
 /**
  * The page of a rule. It gives the words for findings that bring no assessment of their own.
@@ -22,15 +19,7 @@ public record RulePage(String text) {
 
     /** A rule without a page gets an empty text. */
     public static RulePage of(Rule rule) {
-        return new RulePage(read(rule.id()));
-    }
-
-    private static String read(String id) {
-        try (InputStream in = RulePage.class.getResourceAsStream("/kraftaudit/audit/rules/pages/" + id + ".md")) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return new RulePage(Bundled.find(RulePage.class, "/kraftaudit/audit/rules/pages/" + rule.id() + ".md").orElse(""));
     }
 
     /** The first paragraph of "What breaks it", as a reason; empty if the page has none. */

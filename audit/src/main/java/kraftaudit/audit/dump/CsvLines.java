@@ -31,10 +31,6 @@ final class CsvLines extends Lines {
         this.json = new JsonLines(options);
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
     @Override
     void begin(JsonBytes out) {
         out.raw(ascii(String.join(",", Dump.COLUMNS) + "\r\n"));
@@ -76,10 +72,8 @@ final class CsvLines extends Lines {
         row(out, OptionalLong.empty(), of.length(), OptionalLong.empty(), OptionalInt.empty(), "FILE");
         int payloadAt = out.length();
         out.startObject();
-        out.name("fileKind");
-        out.quoted(of.kind().name());
-        out.name("remark");
-        out.quoted(remark);
+        JsonLines.text(out, "fileKind", of.kind().name());
+        JsonLines.text(out, "remark", remark);
         out.endObject();
         end(out, payloadAt);
     }
@@ -89,8 +83,7 @@ final class CsvLines extends Lines {
         row(out, OptionalLong.of(0), of.length(), OptionalLong.empty(), OptionalInt.empty(), "FILE");
         int payloadAt = out.length();
         out.startObject();
-        out.name("fileKind");
-        out.quoted(of.kind().name());
+        JsonLines.text(out, "fileKind", of.kind().name());
         JsonLines.content(out, content);
         out.endObject();
         end(out, payloadAt);
@@ -104,10 +97,8 @@ final class CsvLines extends Lines {
         out.raw(batch.isControl() ? TRUE : FALSE).raw("BATCH,,,");
         int payloadAt = out.length();
         out.startObject();
-        out.name("endOffset");
-        JsonLines.exact(out, batch.endOffset());
-        out.name("timestampMs");
-        JsonLines.exact(out, batch.baseTimestamp());
+        JsonLines.number(out, "endOffset", batch.endOffset());
+        JsonLines.number(out, "timestampMs", batch.baseTimestamp());
         JsonLines.batchDetails(out, batch, place);
         out.endObject();
         end(out, payloadAt);
@@ -160,8 +151,7 @@ final class CsvLines extends Lines {
         row(out, OptionalLong.of(damage.position()), damage.length(), damage.baseOffset(), damage.epoch(), "DAMAGE");
         int payloadAt = out.length();
         out.startObject();
-        out.name("endOffset");
-        damage.endOffset().ifPresentOrElse(end -> JsonLines.exact(out, end), out::nothing);
+        JsonLines.number(out, "endOffset", damage.endOffset());
         JsonLines.damageDetails(out, damage, expectedOffset);
         out.endObject();
         end(out, payloadAt);

@@ -1,6 +1,5 @@
 package kraftaudit.audit.dump;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -45,10 +44,6 @@ final class JsonLines extends Lines {
         super(options);
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
     /** A number, or its digits as a string if many readers would round it. */
     static void exact(JsonBytes out, long value) {
         if (value > EXACT || value < -EXACT) {
@@ -58,22 +53,22 @@ final class JsonLines extends Lines {
         }
     }
 
-    private static void number(JsonBytes out, String name, long value) {
+    static void number(JsonBytes out, String name, long value) {
         out.name(name);
         exact(out, value);
     }
 
-    private static void number(JsonBytes out, String name, OptionalLong value) {
+    static void number(JsonBytes out, String name, OptionalLong value) {
         out.name(name);
         value.ifPresentOrElse(number -> exact(out, number), out::nothing);
     }
 
-    private static void number(JsonBytes out, String name, OptionalInt value) {
+    static void number(JsonBytes out, String name, OptionalInt value) {
         out.name(name);
         value.ifPresentOrElse(out::number, out::nothing);
     }
 
-    private static void text(JsonBytes out, String name, String value) {
+    static void text(JsonBytes out, String name, String value) {
         out.name(name);
         out.quoted(value);
     }

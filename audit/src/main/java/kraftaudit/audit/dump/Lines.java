@@ -39,6 +39,10 @@ abstract class Lines {
         this.options = options;
     }
 
+    static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
     static Lines of(DumpOptions options) {
         return switch (options.format()) {
             case TEXT -> new TextLines(options);

@@ -4,7 +4,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import kraftaudit.reader.capture.CapturedFile;
@@ -73,16 +72,16 @@ final class SmallFiles {
     }
 
     private static void metaProperties(MetaProperties file, JsonBytes out) {
-        number(out, "version", file.version());
+        JsonLines.number(out, "version", file.version());
         text(out, "cluster.id", file.clusterId());
-        number(out, "node.id", file.nodeId());
+        JsonLines.number(out, "node.id", file.nodeId());
         text(out, "directory.id", file.directoryId().map(DirectoryId::toString));
     }
 
     private static void quorumState(QuorumState file, JsonBytes out) {
-        number(out, "leaderId", file.leaderId());
-        number(out, "leaderEpoch", file.leaderEpoch());
-        number(out, "votedId", file.votedId());
+        JsonLines.number(out, "leaderId", file.leaderId());
+        JsonLines.number(out, "leaderEpoch", file.leaderEpoch());
+        JsonLines.number(out, "votedId", file.votedId());
         text(out, "votedDirectoryId", file.votedDirectoryId().map(DirectoryId::toString));
         out.name("currentVoters");
         out.startArray();
@@ -91,7 +90,7 @@ final class SmallFiles {
             out.number(voter);
         }
         out.endArray();
-        number(out, "data_version", file.dataVersion());
+        JsonLines.number(out, "data_version", file.dataVersion());
     }
 
     private static void leaderEpochs(LeaderEpochs file, JsonBytes out) {
@@ -100,32 +99,20 @@ final class SmallFiles {
         for (LeaderEpochs.Start start : file.starts()) {
             out.element();
             out.startObject();
-            number(out, "epoch", start.epoch());
-            out.name("startOffset");
-            JsonLines.exact(out, start.startOffset());
+            JsonLines.number(out, "epoch", start.epoch());
+            JsonLines.number(out, "startOffset", start.startOffset());
             out.endObject();
         }
         out.endArray();
     }
 
     private static void partitionMetadata(PartitionMetadata file, JsonBytes out) {
-        number(out, "version", file.version());
+        JsonLines.number(out, "version", file.version());
         text(out, "topic_id", Optional.of(file.topicId()));
     }
 
     private static void cleanShutdown(CleanShutdown file, JsonBytes out) {
-        out.name("brokerEpoch");
-        file.brokerEpoch().ifPresentOrElse(epoch -> JsonLines.exact(out, epoch), out::nothing);
-    }
-
-    private static void number(JsonBytes out, String name, int value) {
-        out.name(name);
-        out.number(value);
-    }
-
-    private static void number(JsonBytes out, String name, OptionalInt value) {
-        out.name(name);
-        value.ifPresentOrElse(out::number, out::nothing);
+        JsonLines.number(out, "brokerEpoch", file.brokerEpoch());
     }
 
     private static void text(JsonBytes out, String name, Optional<String> value) {

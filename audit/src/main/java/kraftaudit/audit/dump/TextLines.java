@@ -58,10 +58,6 @@ final class TextLines extends Lines {
         this.lineEnd = ascii(new String(plain, StandardCharsets.US_ASCII) + "\n");
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
     @Override
     void begin(JsonBytes out) {
     }
@@ -149,15 +145,11 @@ final class TextLines extends Lines {
         Batches record = payload.record();
         boolean masked = options.hex() && payload.holdsSecrets();
         List<String> notes = notes(payload);
-        if (!notes.isEmpty()) {
-            notes.forEach(note -> out.raw("    ").raw(Escape.text(note)).raw('\n'));
-        }
-        if (options.hex()) {
-            if (masked) {
-                bytesMasked(out, record.recordPosition(), record.length());
-            } else {
-                bytes(out, record::hex, record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN));
-            }
+        notes.forEach(note -> out.raw("    ").raw(Escape.text(note)).raw('\n'));
+        if (masked) {
+            bytesMasked(out, record.recordPosition(), record.length());
+        } else if (options.hex()) {
+            bytes(out, record::hex, record.recordPosition(), Math.min(record.length(), MOST_BYTES_SHOWN));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import kraftaudit.reader.threads.SecondThread;
 
 /** The threads that render, and a queue of the renderings given to them. */
 final class Workers implements AutoCloseable {
@@ -31,11 +32,7 @@ final class Workers implements AutoCloseable {
     Workers(DumpOptions options, int threads) {
         left = options.limit().orElse(Long.MAX_VALUE);
         alone = threads == 1 || options.limit().isPresent();
-        pool = Executors.newFixedThreadPool(threads, work -> {
-            Thread thread = new Thread(work, "dump");
-            thread.setDaemon(true);
-            return thread;
-        });
+        pool = Executors.newFixedThreadPool(threads, SecondThread.daemons("dump"));
         for (int i = 0; i < (alone ? 1 : threads + SPARE); i++) {
             all.add(new Rendering(options));
         }

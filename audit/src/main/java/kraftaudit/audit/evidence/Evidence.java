@@ -37,17 +37,13 @@ public final class Evidence {
     public Evidence(Witnessed witnessed) {
         for (int i = 0; i < witnessed.files().size(); i++) {
             CapturedFile file = witnessed.files().get(i);
-            entries.add(new Entry(identify(file, witnessed.before().get(i)), file.kind().name(), Reading.of(file), file.path()));
+            EvidenceFile identified = EvidenceFile.of(file.name(), witnessed.before().get(i));
+            entries.add(new Entry(identified, file.kind().name(), Reading.of(file), file.path()));
             if (file.kind() == FileKind.TOPIC_DIRECTORY) {
                 PartitionFiles.of(file).forEach((name, inner) -> entries.add(
                     new Entry(inner, PARTITION_FILE, Reading.inPartitionFolder(name), file.path().resolve(name))));
             }
         }
-    }
-
-    static EvidenceFile identify(CapturedFile file, FileState state) {
-        OptionalLong length = state.problem().isEmpty() ? OptionalLong.of(state.length()) : OptionalLong.empty();
-        return new EvidenceFile(file.name(), length, state.sha256(), 0);
     }
 
     /** Writes {@link #TABLE}, in parts. */

@@ -51,7 +51,7 @@ record EvidenceCheck(long hashed, long partly, long unrecorded, List<Difference>
     }
 
     private static Stream<EvidenceFile> identify(CapturedFile file) {
-        Stream<EvidenceFile> itself = Stream.of(Evidence.identify(file, FileState.hashed(file.path())));
+        Stream<EvidenceFile> itself = Stream.of(EvidenceFile.of(file.name(), FileState.hashed(file.path())));
         return file.kind() == FileKind.TOPIC_DIRECTORY ? Stream.concat(itself, PartitionFiles.of(file).values().stream())
             : itself;
     }

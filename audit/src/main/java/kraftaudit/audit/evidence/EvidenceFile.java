@@ -2,6 +2,7 @@ package kraftaudit.audit.evidence;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.FileState;
 
 /**
  * What identifies one file of the evidence.
@@ -12,6 +13,11 @@ import java.util.OptionalLong;
  * @param hashedFrom position of the first byte that the hash covers; it always reaches to the end
  */
 record EvidenceFile(String name, OptionalLong length, Optional<String> sha256, long hashedFrom) {
+    static EvidenceFile of(String name, FileState state) {
+        OptionalLong length = state.problem().isEmpty() ? OptionalLong.of(state.length()) : OptionalLong.empty();
+        return new EvidenceFile(name, length, state.sha256(), 0);
+    }
+
     EvidenceFile named(String other) {
         return new EvidenceFile(other, length, sha256, hashedFrom);
     }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -63,17 +62,12 @@ record FolderCheck(Optional<StoredManifest> manifest, Optional<String> manifestS
             if (path == null) {
                 differences.add(difference(Change.REMOVED, output.name(), ""));
             } else {
-                compare(Part.CASE_FOLDER, output, identify(output.name(), path)).ifPresent(differences::add);
+                EvidenceFile found = EvidenceFile.of(output.name(), FileState.hashed(path));
+                compare(Part.CASE_FOLDER, output, found).ifPresent(differences::add);
             }
         }
         present.keySet().forEach(name -> differences.add(difference(Change.ADDED, name, "")));
         return new FolderCheck(Optional.of(manifest), state.sha256(), differences);
-    }
-
-    static EvidenceFile identify(String name, Path path) {
-        FileState state = FileState.hashed(path);
-        return new EvidenceFile(name, state.problem().isEmpty() ? OptionalLong.of(state.length()) : OptionalLong.empty(),
-            state.sha256(), 0);
     }
 
     /** How a file differs from what was recorded of it. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftaudit.audit.FileState;
 import kraftaudit.audit.evidence.Difference.Change;
 import kraftaudit.audit.evidence.Difference.Part;
 import kraftaudit.audit.report.Documents;
@@ -79,7 +80,7 @@ public record Verification(int schemaVersion, boolean verified, Optional<String>
             String name = archive.getFileName().toString();
             List<EvidenceFile> namesakes = manifest.archives().stream().filter(recorded -> recorded.name().equals(name)).toList();
             if (!namesakes.isEmpty()) {
-                EvidenceFile found = FolderCheck.identify(name, archive);
+                EvidenceFile found = EvidenceFile.of(name, FileState.hashed(archive));
                 if (namesakes.stream().noneMatch(recorded -> recorded.sha256().equals(found.sha256()))) {
                     FolderCheck.compare(Part.EVIDENCE, namesakes.get(0), found).ifPresent(differences::add);
                 }

@@ -1,2 +1,2 @@
-/** What belongs to the running process and not to a command: its start, its standard output and its progress line. */
+/** What belongs to the running process and not to a command: its start, resources, standard output and progress line. */
 package kraftaudit.audit.process;

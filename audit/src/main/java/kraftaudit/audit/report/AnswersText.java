@@ -210,8 +210,7 @@ public final class AnswersText {
         page.heading("Voters over time" + (all.size() > SETS ? ", the last " + SETS + " of " + all.size() + " sets" : ""));
         page.table(2, all.subList(Math.max(0, all.size() - SETS), all.size()).stream()
             .map(set -> List.of("from offset " + set.offset(),
-            set.ids().isEmpty() ? "none" : set.ids().stream().map(String::valueOf)
-            .collect(java.util.stream.Collectors.joining(", ")),
+            set.ids().isEmpty() ? "none" : English.list(set.ids()),
             set.time(), set.status() == Status.PROVEN ? "" : set.status().name())).toList());
     }
 }

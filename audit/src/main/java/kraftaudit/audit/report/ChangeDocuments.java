@@ -9,7 +9,6 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.reader.event.Endpoint;
 import kraftaudit.reader.event.Voter;
-import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.Cause;
 
 /** Changes of the voters and of kraft.version in JSON. */
@@ -105,15 +104,12 @@ public final class ChangeDocuments {
     static DifferenceDocument difference(VoterDifference difference) {
         return new DifferenceDocument(difference.added().stream().map(Voter::id).toList(),
             difference.removed().stream().map(Voter::id).toList(), difference.replaced().stream().map(
-            c -> new ReplacedDocument(c.after().id(), text(c.before().directoryId()), text(c.after().directoryId()))).toList(),
+            c -> new ReplacedDocument(c.after().id(), c.before().directoryId().toString(), c.after().directoryId().toString()))
+                .toList(),
             difference.endpoints().stream().map(
             c -> new MovedDocument(c.after().id(), endpoints(c.before()), endpoints(c.after()))).toList(),
             difference.ranges().stream().map(c -> new RangeChangeDocument(c.after().id(), range(c.before()), range(c.after())))
             .toList());
-    }
-
-    private static String text(DirectoryId id) {
-        return id.toString();
     }
 
     private static List<String> endpoints(Voter voter) {
@@ -128,5 +124,4 @@ public final class ChangeDocuments {
         return new StrainDocument(strain.assumption().text(), Optional.of(strain.copy()).filter(copy -> !copy.isEmpty()),
             strain.why());
     }
-
 }

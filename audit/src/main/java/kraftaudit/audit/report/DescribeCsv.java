@@ -30,7 +30,7 @@ public final class DescribeCsv {
             for (Description answer : described.answers()) {
                 String clusterId = Words.clusterId(described.cluster());
                 if (answer.nodes().isEmpty()) {
-                    head(cells, clusterId, answer).empty(11).text(source(answer)).text(why(answer)).end();
+                    head(cells, clusterId, answer).empty(11).text(DescribeDocuments.source(answer)).text(why(answer)).end();
                 }
                 answer.nodes().forEach(node -> row(cells, clusterId, answer, node));
             }
@@ -57,7 +57,7 @@ public final class DescribeCsv {
         } else {
             cells.number(node.logEndOffset()).number(node.lag()).empty(2);
         }
-        cells.text(source(answer)).text(node.note().isEmpty() ? why(answer) : node.note()).end();
+        cells.text(DescribeDocuments.source(answer)).text(node.note().isEmpty() ? why(answer) : node.note()).end();
     }
 
     private static boolean committed(Description.Committed committed, NodeState node) {
@@ -65,11 +65,6 @@ public final class DescribeCsv {
             ? recorded.span().voters().map(VoterSet::voters).orElse(List.of()) : List.of();
         return voters.stream().anyMatch(v -> v.id() == node.id()
             && (v.directoryId().isZero() || node.directoryId().equals(Optional.of(v.directoryId()))));
-    }
-
-    private static String source(Description answer) {
-        return answer.committed() instanceof Description.Recorded recorded ? recorded.span().source().name()
-            : answer.committed() instanceof Description.Fixed ? "STATIC" : "NONE";
     }
 
     private static String why(Description answer) {

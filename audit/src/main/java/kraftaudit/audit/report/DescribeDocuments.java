@@ -100,7 +100,7 @@ public final class DescribeDocuments {
             answer.logEndOffset(),
             answer.maxFollowerLag(), answer.current().voters().map(Documents::voters), answer.current().source(),
             answer.pendingDifference().map(ChangeDocuments::difference), committed(answer.committed()),
-            source(answer.committed()), fixed(answer.committed()), whyEmpty(answer.committed()),
+            source(answer), fixed(answer.committed()), whyEmpty(answer.committed()),
             answer.bounds().exposedVoters().map(Documents::span),
             answer.bounds().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
             answer.proofs().stream().map(Documents::proof).toList(),
@@ -112,9 +112,9 @@ public final class DescribeDocuments {
             ? recorded.span().voters().map(Documents::voters).orElse(List.of()) : List.of();
     }
 
-    private static String source(Description.Committed committed) {
-        return committed instanceof Description.Recorded recorded ? recorded.span().source().name()
-            : committed instanceof Description.Fixed ? "STATIC" : "NONE";
+    static String source(Description answer) {
+        return answer.committed() instanceof Description.Recorded recorded ? recorded.span().source().name()
+            : answer.committed() instanceof Description.Fixed ? "STATIC" : "NONE";
     }
 
     private static List<Integer> fixed(Description.Committed committed) {

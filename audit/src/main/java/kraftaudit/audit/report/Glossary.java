@@ -1,13 +1,10 @@
 package kraftaudit.audit.report;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import kraftaudit.audit.process.Bundled;
 
 /** What the terms in reports mean. The resource {@code glossary.txt} has the text. */
 public final class Glossary {
@@ -29,12 +26,7 @@ public final class Glossary {
     }
 
     private static List<Term> read() {
-        String text;
-        try (InputStream in = Glossary.class.getResourceAsStream("glossary.txt")) {
-            text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        String text = Bundled.text(Glossary.class, "glossary.txt");
         List<Term> terms = new ArrayList<>();
         String section = "";
         for (String line : text.replaceAll("\\R +", " ").lines().toList()) {

@@ -24,21 +24,11 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 
 /** The sections of the HTML report about what happened in the period. */
-final class HistoryHtml {
+record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     private static final int TABLE_ROWS = 200;
     private static final int NOTES = 8;
     private static final int LOSSES = 50;
     private static final int ACCESS_CHANGES = 25;
-
-    private final HtmlPage page;
-    private final Answers answers;
-    private final List<ClusterCase> clusters;
-
-    HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
-        this.page = page;
-        this.answers = answers;
-        this.clusters = clusters;
-    }
 
     /** Lines of the central table, and why those that were examined did not pass. */
     static void lines(HtmlPage page, List<QuorumLine> lines) {

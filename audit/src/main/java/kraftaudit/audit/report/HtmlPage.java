@@ -1,12 +1,9 @@
 package kraftaudit.audit.report;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kraftaudit.audit.process.Bundled;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
@@ -27,17 +24,10 @@ final class HtmlPage {
             + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\"/>\n"
             + "<meta name=\"viewport\" content=\"width=device-width\"/>\n<title>").append(escaped(title))
             .append("</title>\n<style>\n")
-            .append(style()).append("@page { @bottom-left { content: \"").append(date).append("\"; font: 8pt sans-serif; } }\n")
+            .append(Bundled.text(HtmlPage.class, "report.css"))
+            .append("@page { @bottom-left { content: \"").append(date).append("\"; font: 8pt sans-serif; } }\n")
             .append("</style>\n</head>\n<body>\n");
         return this;
-    }
-
-    private static String style() {
-        try (InputStream in = HtmlPage.class.getResourceAsStream("report.css")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 
     /** The whole document. */

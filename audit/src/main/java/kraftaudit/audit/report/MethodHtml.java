@@ -18,18 +18,8 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 
 /** The section of the HTML report about what was read, and what the proofs rest on. */
-final class MethodHtml {
+record MethodHtml(HtmlPage page, AuditReport report, Answers answers) {
     private static final int COPIES = 12;
-
-    private final HtmlPage page;
-    private final AuditReport report;
-    private final Answers answers;
-
-    MethodHtml(HtmlPage page, AuditReport report, Answers answers) {
-        this.page = page;
-        this.report = report;
-        this.answers = answers;
-    }
 
     void write(List<PeriodSection> periods) {
         page.section("method", "Evidence and proofs");

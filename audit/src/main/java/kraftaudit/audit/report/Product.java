@@ -1,10 +1,7 @@
 package kraftaudit.audit.report;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import kraftaudit.audit.process.Bundled;
 
 /** The product's name and version, as the build knows it. */
 public record Product(String name, String version) {
@@ -21,10 +18,6 @@ public record Product(String name, String version) {
     }
 
     private static List<String> build() {
-        try (InputStream in = Product.class.getResourceAsStream("version.txt")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Bundled.text(Product.class, "version.txt").lines().toList();
     }
 }

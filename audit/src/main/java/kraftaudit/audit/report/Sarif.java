@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.ClusterReport;
@@ -174,13 +172,11 @@ public final class Sarif {
 
     private ArrayNode results() {
         ArrayNode results = NODES.arrayNode();
-        report.clusters().forEach(cluster -> results(results, cluster));
+        for (ClusterReport cluster : report.clusters()) {
+            cluster.findings().forEach(finding -> results.add(result(finding, cluster.clusterId())));
+        }
         report.sharedFindings().forEach(finding -> results.add(result(finding, report.sharedClusterId())));
         return results;
-    }
-
-    private void results(ArrayNode results, ClusterReport cluster) {
-        cluster.findings().forEach(finding -> results.add(result(finding, cluster.clusterId())));
     }
 
     private ObjectNode result(Finding finding, String clusterId) {
@@ -233,8 +229,8 @@ public final class Sarif {
         text(properties, "severity", finding.severity().name());
         text(properties, "copy", where.copy());
         OldNames.field(Sarif.class).ifPresent(renamed -> text(properties, renamed.old(), where.copy()));
-        number(properties, "offset", where.offset());
-        number(properties, "epoch", where.epoch());
+        where.offset().ifPresent(offset -> properties.put("offset", offset));
+        where.epoch().ifPresent(epoch -> properties.put("epoch", epoch));
         Times.iso(where.timestamp()).ifPresent(time -> properties.put("timestamp", time));
         text(properties, "subject", finding.subject());
         text(properties, "expected", finding.expected());
@@ -246,13 +242,5 @@ public final class Sarif {
         if (!value.isEmpty()) {
             properties.put(name, value);
         }
-    }
-
-    private static void number(ObjectNode properties, String name, OptionalLong value) {
-        value.ifPresent(v -> properties.put(name, v));
-    }
-
-    private static void number(ObjectNode properties, String name, OptionalInt value) {
-        value.ifPresent(v -> properties.put(name, v));
     }
 }

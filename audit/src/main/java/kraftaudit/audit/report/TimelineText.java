@@ -19,7 +19,6 @@ import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Row;
 import kraftaudit.audit.timeline.Strip;
-import kraftaudit.audit.timeline.Subject;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
 import kraftaudit.audit.timeline.Viewport;
@@ -33,7 +32,6 @@ public final class TimelineText {
         Kind.GAP, Kind.DAMAGE, Kind.CHECKPOINT, Kind.UNPROVEN, Kind.VIOLATION, Kind.IRREGULAR, Kind.NOTE,
         Kind.SILENCE, Kind.LEADERLESS, Kind.UNDER_MIN_ISR, Kind.UNCLEAN_LEADER, Kind.ONLINE, Kind.FENCED,
         Kind.STARTING_OR_STOPPING, Kind.CREATED, Kind.CHANGED, Kind.DELETED);
-
 
     private TimelineText() {
     }
@@ -52,7 +50,7 @@ public final class TimelineText {
             Optional<Period> part = parts.isEmpty() ? Optional.empty() : Optional.of(parts.get(i));
             Timeline timeline = timelines.get(i);
             if (part.isPresent()) {
-                page.line(0, 2, name(timeline));
+                page.line(0, 2, Words.cluster(timeline.clusterId()));
                 events(page, timeline, part);
                 if (part.get().isEmpty()) {
                     continue;
@@ -67,15 +65,11 @@ public final class TimelineText {
         return page.toString();
     }
 
-    private static String name(Timeline timeline) {
-        return Words.cluster(timeline.clusterId());
-    }
-
     private static void render(Page page, Timeline timeline, Axis axis) {
         int columns = page.width() - NAMES - 2;
         Axis shown = timeline.hasTimes() ? axis : Axis.OFFSET;
         Viewport viewport = Viewport.all(timeline, shown, columns);
-        page.line(0, 2, name(timeline) + ": "
+        page.line(0, 2, Words.cluster(timeline.clusterId()) + ": "
             + (shown == Axis.OFFSET ? "log offsets " + timeline.offsetFrom() + " to " + (timeline.offsetTo() - 1)
                 : Times.shown(timeline.timeFrom()) + " to " + Times.shown(timeline.timeTo())
                 + ", by the clocks of the writing leaders"));

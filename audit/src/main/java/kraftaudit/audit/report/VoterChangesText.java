@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import kraftaudit.audit.English;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
@@ -11,9 +12,9 @@ import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.copy.Cause;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
 
 /** Changes of the voters and of kraft.version as text: what changed, when, and what proves it. */
 public final class VoterChangesText {
@@ -50,7 +51,7 @@ public final class VoterChangesText {
         page.line(6, 8, proven(change));
         if (!change.overlaps().isEmpty()) {
             page.line(6, 8, "appended while nothing showed that the change at "
-                + change.overlaps().stream().map(String::valueOf).collect(Collectors.joining(", "))
+                + English.list(change.overlaps())
                 + " was committed: two may have been pending at once");
         }
     }
@@ -116,7 +117,7 @@ public final class VoterChangesText {
         }
         if (!voters.fixed().isEmpty()) {
             return set + ": the first recorded set; until then the quorum was static, with voters "
-                + voters.fixed().stream().map(String::valueOf).collect(Collectors.joining(", "));
+                + English.list(voters.fixed());
         }
         return set + (voters.knownFirst() ? ": the first recorded set" : ": the voters before that are not known");
     }

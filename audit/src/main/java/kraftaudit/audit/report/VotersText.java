@@ -69,7 +69,7 @@ public final class VotersText {
                 page.heading("On the branch of " + String.join(", ", Words.inOrder(branch.copies(), cluster)) + ", "
                     + BranchName.of(branch).parting());
             }
-            List<Proof> shown = spans(page, cluster, branch, spans, at);
+            List<Proof> shown = spans(page, cluster, branch, spans);
             ProofText.assumptions(shown, spans, strains).forEach(line -> page.line(2, 6, line));
         }
     }
@@ -84,7 +84,7 @@ public final class VotersText {
     }
 
     /** Prints the spans, and returns the proofs that it named. */
-    private static List<Proof> spans(Page page, CaptureHistory cluster, Branch branch, List<VoterSpan> spans, OptionalLong at) {
+    private static List<Proof> spans(Page page, CaptureHistory cluster, Branch branch, List<VoterSpan> spans) {
         if (spans.isEmpty()) {
             if (branch.isMain()) {
                 page.line(2, 2, "none");

@@ -63,7 +63,7 @@ final class CheckpointRules {
             }
             verdict.examined();
             Scan first = copy.scan().keptSegments().get(0);
-            OptionalLong start = start(copy, first);
+            OptionalLong start = start(first);
             if (start.isEmpty() || start.getAsLong() == 0 || copy.checkpoints().stream().anyMatch(c -> c.startable()
                 && c.id().endOffset() >= start.getAsLong())) {
                 continue;
@@ -83,7 +83,7 @@ final class CheckpointRules {
         }
     }
 
-    private static OptionalLong start(CopyHistory copy, Scan first) {
+    private static OptionalLong start(Scan first) {
         // If there is damage before the first run, only the file name tells where the log starts.
         if (!first.regions().isEmpty() && first.regions().get(0) instanceof Run run) {
             return OptionalLong.of(run.baseOffset());

@@ -6,24 +6,26 @@ import java.util.Map;
 import kraftaudit.audit.report.OldNames;
 import kraftaudit.audit.report.Style;
 
-/** What a command prints besides text. Its help, {@code schema} and the tests take everything about the formats from here. */
-public interface Formats {
-    /** The columns of its CSV: the contract, version 1. Empty if it has no CSV. */
-    List<String> columns();
+/**
+ * What a command prints besides text. Its help, {@code schema} and the tests take everything about the formats from here.
+ *
+ * @param columns   of its CSV: the contract, version 1. Empty if it has no CSV
+ * @param documents the records that its JSON is written from, by the name of their schema. A class that is not a record writes
+ *                  its JSON by hand, and then the schema is written by hand too
+ * @param others    what the help says about its other formats, a paragraph for each
+ */
+public record Formats(List<String> columns, Map<String, Class<?>> documents, List<String> others) {
+    /** A command that prints more than text. */
+    public interface Has {
+        Formats formats();
+    }
 
-    /**
-     * The records that its JSON is written from, by the name of their schema. A class that is not a record writes its JSON by
-     * hand, and then the schema is written by hand too.
-     */
-    Map<String, Class<?>> documents();
-
-    /** What the help says about its other formats, a paragraph for each. */
-    default List<String> others() {
-        return List.of();
+    public Formats(List<String> columns, Map<String, Class<?>> documents) {
+        this(columns, documents, List.of());
     }
 
     /** Lines for the help of the command with this name. */
-    default List<String> help(String command) {
+    public List<String> help(String command) {
         List<String> paragraphs = new ArrayList<>();
         if (!columns().isEmpty()) {
             paragraphs.add("CSV, version 1: RFC 4180 in UTF-8 with a header row and CRLF; times in ISO 8601, UTC; new columns "

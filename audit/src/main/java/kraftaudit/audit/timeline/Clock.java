@@ -50,18 +50,7 @@ public final class Clock {
 
     /** Milliseconds since 1970 at an offset, interpolated. Outside the known offsets it is the first or the last time. */
     public double timeAt(double offset) {
-        if (isEmpty()) {
-            return 0;
-        }
-        int after = after(offsets, offset);
-        if (after == 0) {
-            return times[0];
-        }
-        if (after == offsets.length) {
-            return times[after - 1];
-        }
-        double part = (offset - offsets[after - 1]) / (offsets[after] - offsets[after - 1]);
-        return times[after - 1] + part * (times[after] - times[after - 1]);
+        return interpolated(offsets, times, offset);
     }
 
     /** Whether the time of an offset was read from its record, or must be that of the records around it. */
@@ -72,18 +61,23 @@ public final class Clock {
 
     /** The offset at a time, interpolated; if several offsets share the time, the last of them. */
     public double offsetAt(double time) {
-        if (isEmpty()) {
+        return interpolated(times, offsets, time);
+    }
+
+    /** The value of {@code to} that corresponds to a value of {@code from}; 0 if there are none. */
+    private static double interpolated(long[] from, long[] to, double value) {
+        if (from.length == 0) {
             return 0;
         }
-        int after = after(times, time);
+        int after = after(from, value);
         if (after == 0) {
-            return offsets[0];
+            return to[0];
         }
-        if (after == offsets.length) {
-            return offsets[after - 1];
+        if (after == from.length) {
+            return to[after - 1];
         }
-        double part = (time - times[after - 1]) / (times[after] - times[after - 1]);
-        return offsets[after - 1] + part * (offsets[after] - offsets[after - 1]);
+        double part = (value - from[after - 1]) / (from[after] - from[after - 1]);
+        return to[after - 1] + part * (to[after] - to[after - 1]);
     }
 
     /** Index of the first value above this one. */

@@ -15,7 +15,6 @@ import kraftaudit.replay.copy.CopyHistory;
 final class Clocks {
     private final CaptureHistory history;
     private final Map<Branch, Clock> clocks = new IdentityHashMap<>();
-    private final Map<Branch, Long> ends = new IdentityHashMap<>();
 
     Clocks(CaptureHistory history) {
         this.history = history;
@@ -35,9 +34,7 @@ final class Clocks {
             for (LogState.Sourced sourced : branch.state().events()) {
                 clock.add(sourced.event().at().offset(), sourced.event().at().timestamp());
             }
-            Clock built = clock.build();
-            clocks.put(branch, built);
-            ends.put(branch, built.isEmpty() ? -1 : built.last());
+            clocks.put(branch, clock.build());
         }
     }
 
@@ -52,7 +49,7 @@ final class Clocks {
 
     /** Time of the last record of a branch; -1 if unknown. */
     long end(Branch branch) {
-        return ends.get(branch);
+        return of(branch).isEmpty() ? -1 : of(branch).last();
     }
 
     /** The branch that contains a copy's whole log. */

@@ -2,6 +2,7 @@ package kraftaudit.audit.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import kraftaudit.reader.batch.Sorted;
 
 /**
@@ -20,7 +21,8 @@ record Curve(Timeline timeline, Viewport viewport) {
         double y = y(reached, low, high, top, height);
         curve.add(new double[] {left, y});
         double lastX = left;
-        for (int i = firstAfter(points, low); i < points.size() && points.get(i).logEnd() <= high; i++) {
+        int first = Sorted.first(points.size(), i -> points.get(i).logEnd() > low);
+        for (int i = first; i < points.size() && points.get(i).logEnd() <= high; i++) {
             ProvenCurve.Point point = points.get(i);
             double x = left + viewport.x(timeline.place(viewport.axis(), point.logEnd()));
             boolean last = i + 1 == points.size() || points.get(i + 1).logEnd() > high;
@@ -46,21 +48,12 @@ record Curve(Timeline timeline, Viewport viewport) {
         pen.curve(line, flat(area));
     }
 
-    private static int firstAfter(List<ProvenCurve.Point> points, double low) {
-        return Sorted.first(points.size(), i -> points.get(i).logEnd() > low);
-    }
-
     private static double y(double offset, double low, double high, double top, double height) {
         double part = Math.min(1, Math.max(0, (offset - low) / (high - low)));
         return top + height - part * height;
     }
 
     private static double[] flat(List<double[]> points) {
-        double[] flat = new double[points.size() * 2];
-        for (int i = 0; i < points.size(); i++) {
-            flat[2 * i] = points.get(i)[0];
-            flat[2 * i + 1] = points.get(i)[1];
-        }
-        return flat;
+        return points.stream().flatMapToDouble(DoubleStream::of).toArray();
     }
 }

@@ -277,11 +277,7 @@ public final class Lane {
 
         /** Index of the first item at or after {@code start} that begins at or after a place. */
         int firstFrom(int start, double place) {
-            return firstAtLeast(from, start, place);
-        }
-
-        private static int firstAtLeast(double[] sorted, int start, double value) {
-            return start + Sorted.first(sorted.length - start, i -> sorted[start + i] >= value);
+            return start + Sorted.first(from.length - start, i -> from[start + i] >= place);
         }
 
         /** Index of the first item with the greatest weight in {@code [start, end)}; {@code start} if the range is empty. */

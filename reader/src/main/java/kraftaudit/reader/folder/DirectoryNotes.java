@@ -26,12 +26,6 @@ public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, 
     ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing, List<String> unformatted) {
     private static final int LONGEST = 4 << 20;
 
-    /** Notes that name no unformatted folder. */
-    public DirectoryNotes(List<Long> space, String mount, List<Long> inodes, List<Long> account, ListedFolder top,
-        ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing) {
-        this(space, mount, inodes, account, top, log, folders, emptyFolders, missing, List.of());
-    }
-
     /** A line that is malformed is left out, since {@code df} and {@code ls} differ between systems. */
     public static DirectoryNotes read(CapturedFile file) {
         List<String> lines;

@@ -1,8 +1,5 @@
 package kraftaudit.reader.record;
 
-import java.nio.charset.StandardCharsets;
-import kraftaudit.reader.identity.DirectoryId;
-
 /**
  * Reads values one after the other from part of an array, with bounds checks. Every read names its field. If it would pass
  * the end, or finds an impossible value, it throws {@link Malformed} with the position in the file, and the cursor stays
@@ -207,11 +204,6 @@ public final class Cursor {
         throw malformed(field, "a varint of at most 10 bytes", "a longer one");
     }
 
-    DirectoryId uuid(String field) {
-        need(16, field);
-        return new DirectoryId(int64(field), int64(field));
-    }
-
     /** The length of a compact string: -1 for null, otherwise at most {@link #LONGEST_STRING} and the number of bytes left. */
     int stringLength(String field) {
         int at = next;
@@ -246,19 +238,6 @@ public final class Cursor {
             throw malformed(field, "at most " + left + " elements in the " + left + " bytes left", count + " elements");
         }
         return Math.max(count, -1);
-    }
-
-    /** A compact string that must not be null. As in Kafka, invalid UTF-8 becomes U+FFFD. */
-    String string(String field) {
-        int at = next;
-        int length = stringLength(field);
-        if (length < 0) {
-            next = at;
-            throw malformed(field, "a string", "null");
-        }
-        int from = next;
-        skip(length, field);
-        return new String(bytes, from, length, StandardCharsets.UTF_8);
     }
 
     private int present(int lengthAt, int length, String field, String what) {

@@ -3,6 +3,7 @@ package kraftaudit.reader.record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Base64;
 
 /**
  * A growing array of bytes for writing text without an object per field: the JSON of decoded records, and whatever an output
@@ -12,8 +13,6 @@ import java.util.Arrays;
 public final class JsonBytes extends FieldVisitor {
     private static final byte[] HEX = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LOWER_HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] BASE64 =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] BASE64_URL =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".getBytes(StandardCharsets.US_ASCII);
     private static final int QUOTED_UUID = 24;
@@ -51,11 +50,6 @@ public final class JsonBytes extends FieldVisitor {
         if (bytes.length > largest) {
             bytes = new byte[512];
         }
-    }
-
-    /** Removes everything. */
-    void clear() {
-        length = 0;
     }
 
     /** Removes everything after the first {@code toLength} bytes. */
@@ -370,17 +364,7 @@ public final class JsonBytes extends FieldVisitor {
 
     @Override
     void bytes(byte[] in, int index, int count) {
-        need(2 + (count + 2) / 3 * 4);
-        bytes[length++] = '"';
-        int i = index;
-        for (int left = count; left > 0; left -= 3, i += 3) {
-            int three = (in[i] & 0xff) << 16 | (left > 1 ? (in[i + 1] & 0xff) << 8 : 0) | (left > 2 ? in[i + 2] & 0xff : 0);
-            bytes[length++] = BASE64[three >> 18];
-            bytes[length++] = BASE64[three >> 12 & 0x3f];
-            bytes[length++] = left > 1 ? BASE64[three >> 6 & 0x3f] : (byte) '=';
-            bytes[length++] = left > 2 ? BASE64[three & 0x3f] : (byte) '=';
-        }
-        bytes[length++] = '"';
+        raw('"').raw(Base64.getEncoder().encode(Arrays.copyOfRange(in, index, index + count))).raw('"');
     }
 
     private void ascii(String text) {

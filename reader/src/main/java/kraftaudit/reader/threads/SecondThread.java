@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * Runs steps in their order while the caller prepares the next ones. The caller waits when it is far ahead, which bounds the
@@ -17,11 +18,7 @@ public final class SecondThread implements Executor, AutoCloseable {
     /** How many steps the caller can be ahead. */
     public static final int MOST_WAITING = 4;
 
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> {
-        Thread second = new Thread(work, "second");
-        second.setDaemon(true);
-        return second;
-    });
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(daemons("second"));
     private final Deque<Future<?>> waiting = new ArrayDeque<>();
 
     @Override
@@ -30,6 +27,15 @@ public final class SecondThread implements Executor, AutoCloseable {
             await(waiting.remove());
         }
         waiting.add(thread.submit(step));
+    }
+
+    /** Makes threads that do not keep the process alive. */
+    public static ThreadFactory daemons(String name) {
+        return work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        };
     }
 
     /** Waits for all steps. The caller then sees all that they did. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.function.Function;
@@ -28,8 +27,7 @@ class CursorTest {
 
     @Test
     void readsEveryFixedFieldInOrder() {
-        Cursor cursor = over("80 fffe fffe 80000000 0102030405060708 3ff8000000000000 00 02"
-            + " 074691f832965e0df11ae1715dda3d5e");
+        Cursor cursor = over("80 fffe fffe 80000000 0102030405060708 3ff8000000000000 00 02");
         assertEquals(-128, cursor.int8("a"));
         assertEquals(-2, cursor.int16("b"));
         assertEquals(65534, cursor.uint16("c"));
@@ -38,20 +36,18 @@ class CursorTest {
         assertEquals(1.5, cursor.float64("f"));
         assertFalse(cursor.bool("g"));
         assertTrue(cursor.bool("h"));
-        assertEquals("B0aR-DKWXg3xGuFxXdo9Xg", cursor.uuid("i").toString());
-        assertEquals(BASE + 43, cursor.position());
+        assertEquals(BASE + 27, cursor.position());
         assertEquals(0, cursor.remaining());
         cursor.finish("Test");
     }
 
     @Test
     void readsCompactStringsBytesAndCounts() {
-        Cursor cursor = over("04 616263 00 01 03 c3a9 02 ff 03 0000 00");
-        assertEquals("abc", cursor.string("a"));
+        Cursor cursor = over("04 616263 00 01 03 0000 00");
+        assertEquals(3, cursor.stringLength("a"));
+        cursor.skip(3, "a");
         assertEquals(-1, cursor.stringLength("b"), "null");
-        assertEquals("", cursor.string("c"));
-        assertEquals("\u00e9", cursor.string("d"));
-        assertEquals("\ufffd", cursor.string("e"), "invalid UTF-8");
+        assertEquals(0, cursor.stringLength("c"));
         assertEquals(2, cursor.count("f"));
         cursor.skip(2, "f");
         assertEquals(-1, cursor.bytesLength("g"));
@@ -63,12 +59,10 @@ class CursorTest {
         int16         | 00             | field at 5000000001: expected 2 bytes, found the end after 1 byte
         int32         | 000000         | field at 5000000003: expected 4 bytes, found the end after 3 bytes
         int64         | 00000000000000 | field at 5000000007: expected 8 bytes, found the end after 7 bytes
-        uuid          | 0102           | field at 5000000002: expected 16 bytes, found the end after 2 bytes
         uvarint       | 8080           | field at 5000000002: expected the rest of a varint, found the end after 2 bytes
         uvarint       | ffffffffff01   | field at 5000000000: expected a varint of at most 5 bytes, found a longer one
         varlong       | 8080           | field at 5000000002: expected the rest of a varint, found the end after 2 bytes
         varlong       | ffffffffffffffffffff01 | field at 5000000000: expected a varint of at most 10 bytes, found a longer one
-        string        | 00             | field at 5000000000: expected a string, found null
         string        | 046162         | field at 5000000000: expected a string within the 2 bytes left, found 3 bytes
         string        | 81800200       | field at 5000000000: expected a string of at most 32767 bytes, found 32768 bytes
         bytes         | ffffffff0700   | field at 5000000000: expected bytes within the 1 bytes left, found 2147483646 bytes
@@ -91,10 +85,9 @@ class CursorTest {
             case "int16" -> cursor.int16("field");
             case "int32" -> cursor.int32("field");
             case "int64" -> cursor.int64("field");
-            case "uuid" -> cursor.uuid("field");
             case "uvarint" -> cursor.uvarint("field");
             case "varlong" -> cursor.varlong("field");
-            case "string" -> cursor.string("field");
+            case "string" -> cursor.stringLength("field");
             case "bytes" -> cursor.bytesLength("field");
             case "count" -> cursor.count("field");
             case "skip" -> cursor.skip(2, "field");
@@ -110,7 +103,7 @@ class CursorTest {
         while (buffer.hasRemaining()) {
             buffer.put((byte) 'x');
         }
-        assertEquals("x".repeat(0x7fff), new Cursor().over(buffer.array(), 0, buffer.capacity(), 0).string("field"));
+        assertEquals(0x7fff, new Cursor().over(buffer.array(), 0, buffer.capacity(), 0).stringLength("field"));
     }
 
     @Test
@@ -156,11 +149,5 @@ class CursorTest {
         }
         assertEquals(expected, ours.applyAsLong(cursor), () -> hex.apply(bytes));
         assertEquals(buffer.position(), cursor.index(), () -> hex.apply(bytes));
-    }
-
-    @Test
-    void textIsUtf8() {
-        byte[] utf8 = "\uD83D\uDE00".getBytes(StandardCharsets.UTF_8);
-        assertEquals("\uD83D\uDE00", over("05" + HexFormat.of().formatHex(utf8)).string("field"));
     }
 }

@@ -36,13 +36,13 @@ class DecoderTest {
     }
 
     private String data(String hex) {
-        json.clear();
+        json.truncate(0);
         Outcome outcome = decoder.data(cursor(hex), json);
         return outcome == Outcome.DECODED ? json.toString() : outcome + json.toString();
     }
 
     private String control(int type, String hex) {
-        json.clear();
+        json.truncate(0);
         Outcome outcome = decoder.control(type, cursor(hex), json);
         return outcome == Outcome.DECODED ? json.toString() : outcome + json.toString();
     }
@@ -265,7 +265,7 @@ class DecoderTest {
             {config("retention.ms", "05" + hex("1000")),
             "{\"resourceType\":4,\"resourceName\":\"1\",\"name\":\"retention.ms\",\"value\":\"1000\"}"}};
         for (String[] one : cases) {
-            json.clear();
+            json.truncate(0);
             assertEquals(Outcome.DECODED, masking.data(cursor(one[0]), json));
             assertEquals(one[1], json.toString());
             assertEquals(one[0].startsWith("01 04 00") || one[0].startsWith("01 0b"), masking.layout().secret);
