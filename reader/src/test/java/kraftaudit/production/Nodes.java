@@ -46,6 +46,18 @@ public final class Nodes {
 
     /** Writes the features, a default min ISR of 2, and the first registrations. */
     public void found(int brokerCount) {
+        activate();
+        for (int id : SharedLog.CONTROLLERS) {
+            format(id);
+            registerController(id);
+        }
+        for (int i = 0; i < brokerCount; i++) {
+            addBroker();
+        }
+    }
+
+    /** Writes the features and a default min ISR of 2. */
+    public void activate() {
         log.append(record(new FeatureLevelRecord().setName(MetadataVersion.FEATURE_NAME).setFeatureLevel(VERSION.featureLevel()),
             0));
         for (Feature feature : Feature.PRODUCTION_FEATURES) {
@@ -56,19 +68,18 @@ public final class Nodes {
             }
         }
         log.append(Administration.config(Administration.BROKER, "", "min.insync.replicas", 2));
-        for (int id : SharedLog.CONTROLLERS) {
-            replication.directories.put(id, agenda.uuid());
-            registerController(id);
-        }
-        for (int i = 0; i < brokerCount; i++) {
-            addBroker();
-        }
+    }
+
+    /** Gives a node its log directory, and returns the id of that. */
+    public Uuid format(int id) {
+        replication.directories.put(id, agenda.uuid());
+        return replication.directories.get(id);
     }
 
     public void addBroker() {
         int id = FIRST_BROKER + brokers.size();
         brokers.add(id);
-        replication.directories.put(id, agenda.uuid());
+        format(id);
         register(id, true);
         unfence(id);
     }
@@ -98,7 +109,7 @@ public final class Nodes {
         started.put(id, agenda.now());
     }
 
-    private void registerController(int id) {
+    public void registerController(int id) {
         RegisterControllerRecord record = new RegisterControllerRecord().setControllerId(id).setIncarnationId(agenda.uuid());
         record.endPoints().add(new RegisterControllerRecord.ControllerEndpoint().setName("CONTROLLER").setHost(host(id))
             .setPort(9093));
@@ -107,7 +118,7 @@ public final class Nodes {
         log.append(record(record, 0));
     }
 
-    private void register(int id, boolean clean) {
+    public void register(int id, boolean clean) {
         RegisterBrokerRecord record = new RegisterBrokerRecord().setBrokerId(id).setIncarnationId(agenda.uuid())
             .setBrokerEpoch(log.offset()).setFenced(true)
             .setRack("zone-" + id % 3).setLogDirs(Stream.of(replication.directories.get(id), secondDisks.get(id))
@@ -123,10 +134,14 @@ public final class Nodes {
     }
 
     public void shutDown(int id) {
+        beginShutdown(id);
+        agenda.after(2 * SECOND, () -> fence(id));
+    }
+
+    public void beginShutdown(int id) {
         List<ApiMessageAndVersion> records = replication.leaveIsr(id, replication.hosted(id));
         records.add(0, record(registrationChange(id).setInControlledShutdown((byte) 1), 1));
         log.append(records);
-        agenda.after(2 * SECOND, () -> fence(id));
     }
 
     public void fence(int id) {
@@ -136,7 +151,7 @@ public final class Nodes {
         log.append(records);
     }
 
-    private void unfence(int id) {
+    public void unfence(int id) {
         List<ApiMessageAndVersion> records = replication.change(replication.hosted(id), p -> !p.hasLeader(), b -> b == id
             || replication.active(b), (p, builder) -> { });
         records.add(0, record(registrationChange(id).setFenced((byte) -1), 0));

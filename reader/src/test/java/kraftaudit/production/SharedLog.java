@@ -64,7 +64,7 @@ public final class SharedLog {
         return leader;
     }
 
-    TreeMap<Long, Integer> epochStarts() {
+    public TreeMap<Long, Integer> epochStarts() {
         return epochStarts;
     }
 
@@ -99,12 +99,16 @@ public final class SharedLog {
     /** The next controller takes over, without the vote of the old leader. */
     public void elect() {
         int old = leader;
-        leader = old % 3 + 1;
+        elect(old % 3 + 1, CONTROLLERS.stream().filter(voter -> voter != old).toList());
+    }
+
+    public void elect(int winner, List<Integer> granting) {
+        leader = winner;
         epochStarts.put(offset, ++epoch);
         LeaderChangeMessage change = new LeaderChangeMessage().setLeaderId(leader);
         for (int voter : CONTROLLERS) {
             change.voters().add(new LeaderChangeMessage.Voter().setVoterId(voter));
-            if (voter != old) {
+            if (granting.contains(voter)) {
                 change.grantingVoters().add(new LeaderChangeMessage.Voter().setVoterId(voter));
             }
         }

@@ -1,0 +1,88 @@
+package kraftaudit.audit.faults;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftaudit.audit.faults.Judge.Invariant;
+import kraftaudit.production.Agenda;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the simulation that {@link FaultCampaign} runs. */
+class FaultSimulationTest {
+    /** Node 3 is killed and comes back, and then node 1 is cut off for good. */
+    private static final long MIXED = 1;
+
+    @TempDir
+    Path folder;
+
+    private static Arguments mistake(Invariant broken, UnaryOperator<List<Told>> change) {
+        return Arguments.of(broken, change);
+    }
+
+    private static Arguments inEach(Invariant broken, UnaryOperator<Told> change) {
+        return mistake(broken, told -> told.stream().map(change).toList());
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+            mistake(Invariant.UNTOLD, told -> told.subList(0, 1)),
+            mistake(Invariant.TOLD_TWICE, told -> Stream.concat(told.stream(), told.stream()).toList()),
+            inEach(Invariant.INVENTED, one -> new Told("FROZEN", one.nodes(), one.state(), one.time())),
+            inEach(Invariant.WRONG_WITH_LESS, one -> new Told("FROZEN", List.of(1), one.state(), one.time())),
+            inEach(Invariant.MISDATED, one -> new Told(one.kind(), one.nodes(), one.state(), one.time() - 10 * Agenda.SECOND)),
+            inEach(Invariant.CALLED_OVER, one -> new Told(one.kind(), one.nodes(), Told.State.OVER, one.time())),
+            inEach(Invariant.FALSE_ALARM, one -> new Told(one.kind(), one.nodes(), Told.State.LASTS, one.time())),
+            mistake(Invariant.COMMANDS_DIFFER, told -> List.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void theJudgeNoticesAMistakeOfTheAudit(Invariant broken, UnaryOperator<List<Told>> change) throws Exception {
+        List<Judge.Breach> breaches = FaultCampaign.judge(new History(MIXED), Sources.WITHOUT_NOTES, folder, heard -> {
+            Map<Heard.Command, List<Told>> told = new EnumMap<>(heard.told());
+            told.compute(Heard.Command.AUDIT, (command, right) -> change.apply(right));
+            return new Heard(heard.diagnoses(), told);
+        });
+        assertTrue(breaches.stream().anyMatch(breach -> breach.invariant() == broken), breaches::toString);
+    }
+
+    @Test
+    void everySimulatedLineIsInARealCapture() throws IOException {
+        String real = textLogs("faults-in-a-row-over") + textLogs("killed-and-full-disk") + textLogs("killed-in-shutdown");
+        for (Line line : Line.values()) {
+            String pattern = line.parts.stream().map(part -> Pattern.quote(part).replace("...", "\\E.*\\Q"))
+                .collect(Collectors.joining("[^ ]+"));
+            assertTrue(Pattern.compile(pattern).matcher(real).find(), line::name);
+        }
+    }
+
+    private static String textLogs(String capture) throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (TarArchiveInputStream in = new TarArchiveInputStream(
+            new XZCompressorInputStream(Files.newInputStream(Path.of("src/test/causes", capture + ".tar.xz"))))) {
+            for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (entry.getName().endsWith("/server.log")) {
+                    text.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,48 @@
+package kraftaudit.audit.faults;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.Answers;
+import kraftaudit.audit.rules.Rules;
+import kraftaudit.reader.NothingFound;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CaptureFinder;
+import kraftaudit.reader.record.Schemas;
+import kraftaudit.replay.ReplayOptions;
+
+/**
+ * What the commands make of one capture.
+ *
+ * @param diagnoses empty without a metadata log, like the lists of {@code audit} and {@code incidents}
+ */
+record Heard(List<Diagnosis> diagnoses, Map<Command, List<Told>> told) {
+    private static final Pipe.Settings SETTINGS = new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(),
+        ReplayOptions.NONE, 1);
+
+    /** The commands that tell what happened. */
+    enum Command {
+        AUDIT, INCIDENTS, LOGS
+    }
+
+    static Heard of(Path folder) throws NothingFound {
+        Capture files = CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder)));
+        CaptureInput capture = Pipe.load(files, SETTINGS, Pipe.Progress.NONE);
+        Map<Command, List<Told>> told = new EnumMap<>(Command.class);
+        List<Diagnosis> diagnoses = List.of();
+        if (!capture.analyses().isEmpty()) {
+            diagnoses = Answers.of(Rules.check(capture)).triage().diagnoses();
+            told.put(Command.AUDIT, diagnoses.stream().map(Told::of).toList());
+            told.put(Command.INCIDENTS, Told.byIncidents(capture.analyses().get(0)));
+        }
+        if (!capture.textLogs().nodes().isEmpty()) {
+            told.put(Command.LOGS, Told.byLogs(capture));
+        }
+        return new Heard(diagnoses, told);
+    }
+}

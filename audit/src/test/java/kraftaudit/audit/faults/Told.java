@@ -1,0 +1,64 @@
+package kraftaudit.audit.faults;
+
+import java.util.List;
+import java.util.stream.Stream;
+import kraftaudit.audit.CaptureInput;
+import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.logs.ChosenLogs;
+import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.replay.nodes.Absence;
+
+/**
+ * A fault, or several of one kind, as the values of a command have it.
+ *
+ * @param time negative if the command gives none
+ */
+record Told(String kind, List<Integer> nodes, State state, long time) {
+    /** What is said of its end. */
+    enum State {
+        LASTS, OVER, OPEN
+    }
+
+    /** A shutdown is no fault. */
+    boolean namesFault() {
+        return !kind.equals("NOT_SHOWN") && !kind.equals("STOPPED");
+    }
+
+    static Told of(Diagnosis diagnosis) {
+        State state = switch (diagnosis.urgency()) {
+            case ACT_NOW, DOWN, AT_RISK -> State.LASTS;
+            case OVER -> State.OVER;
+            case LOST, UNCERTAIN -> State.OPEN;
+        };
+        return new Told(diagnosis.causeKind(), diagnosis.causeNodes(), state, diagnosis.time().orElse(-1));
+    }
+
+    private static Told of(Absence absence) {
+        return new Told(absence.blame().kind().name(), absence.blame().nodes(), absence.lasts() ? State.LASTS : State.OVER,
+            absence.from());
+    }
+
+    /** What {@code incidents} tells: within its incidents, and beside them. */
+    static List<Told> byIncidents(Analysis analysis) {
+        Stream<Absence> within = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()
+            .filter(absence -> !incident.planned() || !absence.failedStarts().isEmpty()));
+        Stream<Absence> beside = Histories.of(analysis).unrecorded(Nodes.of(analysis).all()).stream();
+        return Stream.concat(within, beside).filter(absence -> !absence.isCausedByLeader()).map(Told::of).toList();
+    }
+
+    static List<Told> byLogs(CaptureInput capture) {
+        ChosenLogs logs = ChosenLogs.of(capture.textLogs(), capture.analyses(),
+            ChosenLogs.Filter.between(Long.MIN_VALUE, Long.MAX_VALUE));
+        // Processes that vanish together name each other, and each has an entry.
+        return logs.trouble().stream().map(trouble -> new Told(trouble.blame().kind().name(),
+            trouble.blame().nodes().size() > 1 ? List.of(trouble.node().nodeId().orElseThrow()) : trouble.blame().nodes(),
+            trouble.lasts() ? State.LASTS : State.OVER, -1)).toList();
+    }
+
+    @Override
+    public String toString() {
+        return state + " " + kind + nodes + (time < 0 ? "" : " " + History.clock(time));
+    }
+}
