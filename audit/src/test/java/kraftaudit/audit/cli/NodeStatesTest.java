@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -164,5 +165,13 @@ class NodeStatesTest {
     @CsvSource({"act-now,0", "lost,0", "down,1", "at-risk,1", "uncertain,1"})
     void failOnTakesUrgencies(String urgency, int code) {
         assertEquals(code, Ran.run("audit", archive(SLOW), "--fail-on", urgency).code());
+    }
+
+    /** On the real node, creating the user failed until the level was 3.5-IV2. */
+    @Test
+    void scramUserWaitsForAHigherMetadataVersion() throws Exception {
+        String step = audit(archive("scram-old-level")).at("/plan/0/text").asText();
+
+        assertTrue(step.matches("Raise metadata.version to 3.5-IV2 .*Create a user .*"), step);
     }
 }
