@@ -18,6 +18,7 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Incident;
@@ -132,13 +133,18 @@ final class Group {
         // What is over does not explain what lasts.
         List<Blame> named = all.stream().filter(one -> one.urgency() != Urgency.OVER || all.get(0).urgency() == Urgency.OVER)
             .flatMap(one -> one.blame().stream()).toList();
-        if (cluster.isEmpty() || !named.isEmpty()) {
-            return Blame.first(named);
+        Blame stated = Blame.first(named);
+        if (cluster.isEmpty()) {
+            return stated;
         }
         Histories histories = Histories.of(cluster.get().analysis());
         List<Integer> down = all.stream().filter(one -> one.rootCauses().contains(Shared.NODES_DOWN))
             .flatMap(one -> one.nodes().stream()).distinct().toList();
-        Blame own = down.isEmpty() ? incident().map(histories::blame).orElse(Blame.NONE) : histories.blame(down);
+        Blame own = down.isEmpty() ? incident().map(histories::blame).orElse(Blame.NONE)
+            : histories.blame(new AwayAtEnd(cluster.get().analysis()).inLoss(down));
+        if (!named.isEmpty()) {
+            return stated.with(own);
+        }
         boolean aboutMessages = all.get(0).urgency() == Urgency.ACT_NOW || all.get(0).urgency() == Urgency.LOST
             || all.get(0).rootCause() instanceof RootCause.LossIn;
         return aboutMessages && down.isEmpty() ? histories.election(all.get(0).partitions()).orElse(own) : own;

@@ -1,12 +1,9 @@
 package kraftaudit.audit.history;
 
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
@@ -19,12 +16,10 @@ import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Chronicle;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
-import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.nodes.Remedies;
-import kraftaudit.replay.nodes.Term;
-import kraftaudit.replay.nodes.WrongAddress;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -41,15 +36,17 @@ public final class Histories {
     private final List<Absence> noticed;
     private final Absences absences;
     private final Remedies remedies;
-    private final List<Absence> lostLeads;
+    private final Chronicle chronicle;
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
         noticed = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
         absences = Absences.of(analysis.cluster(), analysis.textLogs());
         remedies = new Remedies(analysis.textLogs(), credentialStored(analysis));
-        Set<Term> told = noticed.stream().flatMap(absence -> absence.lostTerm().stream()).collect(Collectors.toSet());
-        lostLeads = absences.lostLeads().stream().filter(absence -> !told.contains(absence.lostTerm().orElseThrow())).toList();
+        List<Absence> recorded = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream()).toList();
+        chronicle = new Chronicle(recorded, noticed.subList(recorded.size(), noticed.size()), absences,
+            analysis.textLogs().nodes().stream().flatMapToInt(log -> log.nodeId().stream()).distinct().mapToObj(this::node)
+            .toList());
     }
 
     private static OptionalLong credentialStored(Analysis analysis) {
@@ -67,11 +64,8 @@ public final class Histories {
         return NodeHistory.of(id, noticed, absences, analysis.replicas().states(), analysis.textLogs());
     }
 
-    /** The incidents for which a node is still away at the end. */
-    public List<Incident> lastingIncidents(int id) {
-        return analysis.unplanned().stream()
-            .filter(incident -> incident.absences().stream().anyMatch(absence -> absence.node() == id && absence.lasts()))
-            .toList();
+    public Chronicle chronicle() {
+        return chronicle;
     }
 
     /** Whether some of these starts failed while the metadata log shows their node away, be it for planned work. */
@@ -86,61 +80,27 @@ public final class Histories {
             .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
     }
 
-    /** See {@link Absences#wrongAddresses}. */
-    public List<WrongAddress> wrongAddresses() {
-        return absences.wrongAddresses();
+    /** The detectors, with all sources. */
+    public Absences absences() {
+        return absences;
     }
 
     public Remedies remedies() {
         return remedies;
     }
 
-    /** See {@link Absences#ofFailedCalls}. */
-    public Blame ofFailedCalls(int node, long time) {
-        return absences.ofFailedCalls(node, time);
-    }
-
-    /** Those of the main branch. */
-    public List<Term> terms() {
-        return absences.terms();
-    }
-
-    /** The leaders that froze or were cut off, unless an incident has that already. */
-    public List<Absence> lostLeads() {
-        return lostLeads;
-    }
-
     /** Whether the files show why a leader was lost during an incident. */
     public boolean losesLeaderForKnownCause(Incident incident) {
-        return Stream.concat(noticed.stream(), lostLeads.stream())
+        return Stream.concat(noticed.stream(), chronicle.unrecorded().stream())
             .filter(absence -> absence.lostTerm().isPresent() && absence.cause().isShown())
             .anyMatch(absence -> absence.from() >= incident.began() && absence.from() <= incident.until().timestamp());
-    }
-
-    /** The absences that no record of the metadata log shows, and so no incident, in the order of time. */
-    public List<Absence> unrecorded(List<Integer> ids) {
-        Stream<Absence> atEnd = ids.stream().map(this::node).filter(node -> node.absences().stream().noneMatch(Absence::lasts))
-            .flatMap(node -> node.unstated().stream());
-        return Stream.of(lostLeads.stream(), atEnd, ids.stream().flatMap(id -> unnoticedStandstills(id).stream()))
-            .flatMap(some -> some).sorted(Comparator.comparingLong(Absence::from)).toList();
-    }
-
-    /** The times when a node stood still, and was neither fenced nor replaced as leader for it. */
-    public List<Absence> unnoticedStandstills(int id) {
-        List<Absence> known = Stream.concat(noticed.stream(), lostLeads.stream())
-            .filter(absence -> absence.node() == id && absence.cause() == CauseKind.FROZEN).toList();
-        return absences.standstills(id).stream().filter(still -> known.stream().noneMatch(still::overlaps)).toList();
-    }
-
-    /** See {@link Absences#reach}. */
-    public Reachability reach(Absence lostLead) {
-        return absences.reach(lostLead);
     }
 
     /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */
     public Blame blame(List<Integer> ids) {
         List<NodeHistory> all = ids.stream().map(this::node).toList();
-        List<NodeHistory> gone = all.stream().filter(node -> node.liveness() != Liveness.WAITING).toList();
+        List<NodeHistory> gone = all.stream().filter(node -> node.liveness() != Liveness.WAITING
+            || chronicle.lasting(node.id()).isPresent()).toList();
         return Blame.worst((gone.isEmpty() ? all : gone).stream().map(NodeHistory::blame).toList());
     }
 
@@ -168,7 +128,10 @@ public final class Histories {
     /** What keeps an incident going, or else what it was about. */
     public Blame blame(Incident incident) {
         List<Integer> away = incident.absences().stream().filter(Absence::lasts).map(Absence::node).distinct().toList();
-        Blame blame = away.isEmpty() ? Blame.of(incident.absences()) : blame(away);
+        Blame blame = Blame.of(incident.absences());
+        if (!away.isEmpty()) {
+            blame = blame(away).with(blame);
+        }
         // A shutdown does not explain why replicas had fallen behind before it.
         boolean laggedFirst = incident.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK;
         return laggedFirst && away.isEmpty() && blame.kind() == CauseKind.STOPPED ? Blame.NONE : blame;

@@ -20,6 +20,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.RoutineWords;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 
 /** Incidents for people. */
 public final class IncidentsText {
@@ -61,10 +62,11 @@ public final class IncidentsText {
         Nodes nodes = Nodes.of(analysis);
         List<String> lines = new ArrayList<>();
         Histories histories = Histories.of(analysis);
-        histories.unrecorded(nodes.all()).forEach(absence -> lines.add(AbsenceWords.dated(absence, nodes::name)));
-        histories.wrongAddresses().forEach(wrong -> lines.add(Stories.of(wrong, nodes.name(List.of(wrong.node()))).clause()));
-        analysis.incidents().stream().filter(Incident::planned).flatMap(routine -> routine.absences().stream())
-            .flatMap(absence -> StatedCause.failedStart(absence).stream()).forEach(failed -> lines.add(failed.words()));
+        for (Absence fault : histories.chronicle().unrecorded()) {
+            lines.add(StatedCause.error(fault).map(StatedCause::words).orElseGet(() -> AbsenceWords.dated(fault, nodes::name)));
+        }
+        histories.absences().wrongAddresses()
+            .forEach(wrong -> lines.add(Stories.of(wrong, nodes.name(List.of(wrong.node()))).clause()));
         if (QuorumEnd.of(analysis).isLeaderless()) {
             lines.add("the quorum has no leader at the end");
         }

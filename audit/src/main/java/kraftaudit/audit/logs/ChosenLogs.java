@@ -3,20 +3,16 @@ package kraftaudit.audit.logs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.Remedies;
 
 /**
  * The part of the text logs that the options ask for.
@@ -98,14 +94,8 @@ public record ChosenLogs(List<Node> nodes, List<LogTrouble> trouble, List<TextLo
             : logs.nodes().stream();
         List<Node> nodes = ordered.filter(filter::wants).map(node -> new Node(node, LogRow.of(node).stream()
             .filter(row -> filter.wants(row.first(), row.last(), row.kind(), row.event())).toList())).toList();
-        List<LogTrouble> trouble = LogTrouble.of(logs, new Remedies(logs, OptionalLong.empty()), log -> absence(log, clusters))
-            .stream().filter(found -> filter.wants(found.node()) && filter.wants(found)).toList();
+        List<LogTrouble> trouble = LogTrouble.of(logs, clusters).stream()
+            .filter(found -> filter.wants(found.node()) && filter.wants(found)).toList();
         return new ChosenLogs(nodes, trouble, logs.files(), !filter.isAll());
-    }
-
-    private static Optional<Absence> absence(NodeLog log, List<Analysis> clusters) {
-        return clusters.stream().filter(cluster -> log.nodeId().isPresent() && cluster.textLogs().nodes().contains(log))
-            .filter(cluster -> !LogTrouble.isOutdated(cluster.cluster(), log))
-            .flatMap(cluster -> Histories.of(cluster).node(log.nodeId().getAsInt()).unstated().stream()).findFirst();
     }
 }

@@ -137,7 +137,8 @@ public final class LogsText {
             return Stories.CORRECT_ADDRESS + " Then restart " + node + ".";
         }
         if (missing instanceof Missing.Explained known) {
-            return AbsenceWords.advice(known.absence().cause()) + " Before you start any node, run `kraft-audit audit`.";
+            return AbsenceWords.advice(known.absence().cause())
+                + (known.absence().lasts() ? " Before you start any node, run `kraft-audit audit`." : "");
         }
         return "Check whether Kafka is running on " + node + ", and whether the other nodes can connect to it. Before you start "
             + "it, run `kraft-audit audit` on copies of the log directories.";

@@ -17,6 +17,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /** The part of H10 about a start with a changed address that did not work. No single line of a text log says so. */
@@ -26,7 +27,7 @@ final class ChangedAddresses {
     }
 
     static void check(ClusterInput input, Verdict verdict) {
-        for (WrongAddress wrong : Histories.of(input.analysis()).wrongAddresses()) {
+        for (WrongAddress wrong : Histories.of(input.analysis()).absences().wrongAddresses()) {
             boolean lasts = wrong.corrected().isEmpty();
             List<Integer> ids = List.of(wrong.node());
             Tale story = Stories.of(wrong, Nodes.of(input.analysis()).name(ids));
@@ -45,7 +46,7 @@ final class ChangedAddresses {
     private static List<RootCause> symptoms(Analysis analysis, WrongAddress wrong) {
         long until = wrong.corrected().map(LogTime::millis).orElse(Long.MAX_VALUE);
         return analysis.unplanned().stream()
-            .filter(incident -> !incident.lasts() || SameEvent.isOnlyCause(incident, wrong.node()))
+            .filter(incident -> incident.absences().stream().noneMatch(Absence::isFault))
             .filter(incident -> incident.episodes().get(0).trigger().type() == Cause.Type.ISR_SHRANK
                 || incident.type() == Incident.Type.REPLICAS_OUT_OF_SYNC)
             .filter(incident -> incident.from().timestamp() > wrong.process().first().millis() && incident.from()

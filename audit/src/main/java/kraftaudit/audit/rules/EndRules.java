@@ -10,6 +10,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.EndState;
@@ -17,9 +18,9 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.AbsenceWords;
@@ -96,6 +97,7 @@ final class EndRules {
     static void nodesAnswer(ClusterInput input, Verdict verdict) {
         Analysis analysis = input.analysis();
         verdict.otherwise("needs the text logs of several nodes");
+        AwayAtEnd away = new AwayAtEnd(analysis);
         for (NodeEnd end : ClusterEnd.of(analysis).nodes()) {
             int id = end.id();
             if (UnfinishedNodes.checkStart(input, end, verdict)) {
@@ -114,15 +116,13 @@ final class EndRules {
             verdict.examined();
             QuorumAtEnd quorum = Nodes.of(analysis).quorum();
             Optional<Absence> last = node.unstated().filter(absence -> absence.isSilent() || othersRunOn(analysis, absence));
-            if (last.isPresent() && quorum.silent().contains(id) && QuorumEnd.of(analysis) == QuorumEnd.DESERTED) {
-                continue;
-            }
             // Other rules report a node that the metadata log shows to be away, and those that are down with the quorum.
-            boolean downWithQuorum = quorum.hasNoLeader() && node.liveness().mayBeDown();
-            boolean reported = node.absences().stream().anyMatch(Absence::lasts) || downWithQuorum;
+            boolean withQuorum = quorum.hasNoLeader() && node.liveness().mayBeDown()
+                && away.isPartOfLoss(id) || last.isPresent() && away.of(id).contains(Shared.NODES_DOWN);
+            boolean reported = withQuorum || !away.incidents(id).isEmpty();
             if (!reported && last.isPresent()) {
                 reportAway(Nodes.of(analysis), node, last.get(), verdict);
-            } else if (!node.liveness().mayBeDown()) {
+            } else if (!withQuorum && !node.liveness().mayBeDown()) {
                 node.unanswered().ifPresent(silence -> reportUnanswered(analysis, node, silence, verdict));
             }
         }
@@ -133,7 +133,7 @@ final class EndRules {
         Nodes nodes = Nodes.of(analysis);
         Optional<Absence> shutdown = node.last().filter(absence -> absence.cause() == CauseKind.STOPPED)
             .filter(absence -> absence.failedStarts().isEmpty() && isOutlived(analysis, absence));
-        boolean inIncident = !Histories.of(analysis).lastingIncidents(node.id()).isEmpty();
+        boolean inIncident = !new AwayAtEnd(analysis).incidents(node.id()).isEmpty();
         if (shutdown.isEmpty() || nodes.quorum().hasNoLeader() || inIncident || isRemoved(analysis, node.id())) {
             return false;
         }

@@ -4,14 +4,11 @@ import static kraftaudit.audit.Severity.IRREGULAR;
 import static kraftaudit.audit.Severity.NOTE;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import kraftaudit.audit.Check;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.Rule;
@@ -19,10 +16,9 @@ import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
-import kraftaudit.audit.nodes.Nodes;
-import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.CaptureHistory;
@@ -30,9 +26,6 @@ import kraftaudit.replay.cluster.Coverage;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
-import kraftaudit.replay.nodes.Absence;
-import kraftaudit.replay.nodes.CauseKind;
-import kraftaudit.replay.nodes.Reachability;
 import kraftaudit.replay.state.Origin;
 
 /**
@@ -101,10 +94,11 @@ final class HealthRules {
     }
 
     private static List<Assessment> assess(ClusterInput input, Incident incident) {
-        Assessment own = IncidentAssessments.of(input, incident);
+        Assessment own = IncidentAssessments.of(input.analysis(), incident);
         boolean outage = incident.episodes().stream().anyMatch(Episode::isOutage);
         Assessment.Role underPattern = outage ? Assessment.Role.CONSEQUENCE : Assessment.Role.DETAIL;
-        return RepeatedTrouble.of(input.analysis(), incident).map(all -> List.of(all, own.as(underPattern))).orElse(List.of(own));
+        return RepeatedTrouble.of(input.analysis(), RootCause.of(incident)).map(all -> List.of(all, own.as(underPattern)))
+            .orElse(List.of(own));
     }
 
     private static void planned(ClusterInput input, Verdict verdict) {
@@ -122,20 +116,8 @@ final class HealthRules {
         if (input.textLogs().nodes().isEmpty()) {
             return;
         }
-        Histories histories = Histories.of(input.analysis());
-        verdict.examined(histories.terms().size());
-        Map<CauseKind, List<Absence>> byCause = histories.lostLeads().stream()
-            .collect(Collectors.groupingBy(Absence::cause, TreeMap::new, Collectors.toList()));
-        for (List<Absence> alike : byCause.values()) {
-            Map<Reachability, List<Absence>> byReach = alike.stream()
-                .collect(Collectors.groupingBy(histories::reach, TreeMap::new, Collectors.toList()));
-            byReach.forEach((reach, same) -> {
-                Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(same.get(0).from()),
-                    Optional.empty(), false);
-                verdict.broken(NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(same)),
-                    List.of(RepeatedTrouble.ofLeaders(Nodes.of(input.analysis()), same, reach)));
-            });
-        }
+        verdict.examined(Histories.of(input.analysis()).absences().terms().size());
+        RepeatedTrouble.report(input.analysis(), fault -> fault.lostTerm().isPresent(), verdict);
     }
 
     private static String words(Incident incident, Episode first, boolean lasts) {

@@ -6,10 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Assessment;
@@ -23,8 +21,6 @@ import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
-import kraftaudit.replay.cluster.Ending;
-import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -42,28 +38,17 @@ import kraftaudit.replay.state.Origin;
 final class IncidentAssessments {
     private static final Set<CauseKind> CAN_RECUR = Set.of(CauseKind.KILLED, CauseKind.POWER_LOSS, CauseKind.DISK_FULL);
 
-    private final TextLogs logs;
-    /** The nodes whose text logs state why they are down. */
-    private final Supplier<Set<Integer>> explained;
     private final Analysis analysis;
     private final Incident incident;
 
-    private IncidentAssessments(Analysis analysis, Incident incident, TextLogs logs, Supplier<Set<Integer>> explained) {
-        this.logs = logs;
-        this.explained = explained;
+    private IncidentAssessments(Analysis analysis, Incident incident) {
         this.analysis = analysis;
         this.incident = incident;
     }
 
     /** The incident as a whole, without what its unclean elections cost. */
-    static Assessment of(ClusterInput input, Incident incident) {
-        return new IncidentAssessments(input.analysis(), incident, input.textLogs(), () -> LoggedTrouble.explainedNodes(input))
-            .whole();
-    }
-
-    /** For an incident of the quorum, in which no broker is down. */
     static Assessment of(Analysis analysis, Incident incident) {
-        return new IncidentAssessments(analysis, incident, TextLogs.NONE, Set::of).whole();
+        return new IncidentAssessments(analysis, incident).whole();
     }
 
     private Assessment whole() {
@@ -95,8 +80,8 @@ final class IncidentAssessments {
             return false;
         }
         Absence only = incident.absences().get(0);
-        boolean stated = only.isFailedRestart() || only.ending().filter(Ending::isFailure).isPresent();
-        return stated && incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty() && incident.brokers().equals(List.of(only.node()));
+        return only.isStated() && incident.of(Episode.Type.NO_QUORUM_LEADER).isEmpty()
+            && incident.brokers().equals(List.of(only.node()));
     }
 
     /** Whether the nodes that are still away were all shut down. Whatever keeps them from starting is then the cause. */
@@ -304,7 +289,7 @@ final class IncidentAssessments {
 
     /** The brokers that are out of sync at the end, unless the address of their leader explains that. */
     private Stream<Integer> laggards() {
-        Predicate<Episode> unexplained = episode -> Histories.of(analysis).wrongAddresses().stream()
+        Predicate<Episode> unexplained = episode -> Histories.of(analysis).absences().wrongAddresses().stream()
             .noneMatch(wrong -> wrong.blocks(episode.state().leader()));
         Stream<Integer> dropped = lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(unexplained).map(Episode::trigger)
             .filter(cause -> cause.type() == Cause.Type.ISR_SHRANK).map(Cause::node);
@@ -322,7 +307,7 @@ final class IncidentAssessments {
 
     /** @param away the absences that last */
     private void findCauses(List<Action> actions, List<Integer> failed, List<Absence> away) {
-        Set<Integer> stated = new HashSet<>(failed.isEmpty() ? Set.of() : explained.get());
+        Set<Integer> stated = new HashSet<>(failed.isEmpty() ? Set.of() : LoggedTrouble.explainedNodes(analysis));
         for (Absence absence : away) {
             if (absence.isUnheard() || absence.cause() == CauseKind.KILLED) {
                 actions.addAll(AbsenceSteps.whileAway(absence));
@@ -331,10 +316,10 @@ final class IncidentAssessments {
                 stated.add(absence.node());
             }
         }
-        Set<Integer> read = logs.nodes().stream().flatMap(log -> log.nodeId().stream().boxed()).collect(Collectors.toSet());
-        add(actions, Type.CHECK, failed.stream().filter(node -> !read.contains(node)).toList(),
+        Predicate<Integer> read = node -> !analysis.textLogs().ofNode(node).isEmpty();
+        add(actions, Type.CHECK, failed.stream().filter(read.negate()).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
-        add(actions, Type.CHECK, failed.stream().filter(node -> read.contains(node) && !stated.contains(node)).toList(),
+        add(actions, Type.CHECK, failed.stream().filter(node -> read.test(node) && !stated.contains(node)).toList(),
             "Find out why Kafka stopped responding. If the process still exists, look for a long pause or a network problem. "
                 + "Otherwise look for a kill or a reboot in the logs of the machine or container.");
     }

@@ -19,6 +19,7 @@ import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
@@ -126,12 +127,13 @@ final class LeaderAtEnd {
         Action start = unsure.isEmpty() ? Action.start(quorum.down()) : AbsenceSteps.askWhetherRunning(unsure);
         List<Action> next = Stream.concat(running.stream().flatMap(absence -> AbsenceSteps.whileAway(absence).stream()),
             Stream.of(start)).toList();
-        long time = failures.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
-        String what = failures.size() == quorum.silent().size() ? English.and(AbsenceWords.clauses(failures, nodes::name))
-            : nodes.name(quorum.silent()) + " fell silent";
+        List<Absence> causes = new AwayAtEnd(analysis).faultsInLoss();
+        long time = causes.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
+        String what = causes.isEmpty() ? nodes.name(quorum.silent()) + " fell silent"
+            : English.and(AbsenceWords.clauses(causes, nodes::name));
         Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + " at "
             + TimeWords.second(time) + ".").about(quorum.silent()).at(time).needs(next);
-        List<String> evidence = failures.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
+        List<String> evidence = causes.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();
         deserted = deserted.inShort(evidence.isEmpty() ? List.of("The files do not show the cause.") : evidence);
         if (quorum.hasLongCampaign()) {
@@ -180,7 +182,8 @@ final class LeaderAtEnd {
             .flatMap(problem -> problem.assessment().stream()).flatMap(one -> one.rootCauses().stream()).toList();
         Assessment failing = Assessment.of(Urgency.DOWN, Shared.FAILED_ELECTIONS, "The quorum has no leader: " + reason(nodes)
             + ".").joining(inSettings).about(quorum.campaigning()).because(IncidentWords.sentence(epochs(quorum)));
-        if (!inSettings.isEmpty() || quorum.campaigning().stream().anyMatch(LoggedTrouble.explainedNodes(input)::contains)) {
+        if (!inSettings.isEmpty() || quorum.campaigning().stream()
+            .anyMatch(LoggedTrouble.explainedNodes(input.analysis())::contains)) {
             return failing.needs(Action.of(Action.Type.CHECK, "Do not format a controller. Kafka's tools cannot change "
                 + "anything until there is a leader."));
         }
@@ -208,19 +211,21 @@ final class LeaderAtEnd {
     }
 
     private static boolean hasFailingConnections(ClusterInput input) {
-        return LoggedTrouble.all(input).stream()
+        return LoggedTrouble.all(input.analysis()).stream()
             .filter(trouble -> trouble.kind() == LogTrouble.Kind.ONGOING || trouble.kind() == LogTrouble.Kind.BLOCKED)
             .flatMap(trouble -> trouble.events().stream())
             .anyMatch(event -> event.is("NODE_UNREACHABLE") || event.role() == Role.BLOCKER);
     }
 
     /** The root cause that keeps a voter from starting. After a crash, the danger to the messages stays a diagnosis apart. */
-    private static List<RootCause> refusal(NextStart start, QuorumAtEnd quorum) {
+    private static List<RootCause> refusal(Analysis analysis) {
+        NextStart start = NextStart.of(analysis);
         if (start.problems().stream().anyMatch(problem -> problem.effect().forbidsStart())) {
             return List.of();
         }
         return start.problems().stream()
-            .filter(problem -> problem.effect() == Problem.Effect.REFUSES && quorum.down().contains(problem.node()))
+            .filter(problem -> problem.effect() == Problem.Effect.REFUSES)
+            .filter(problem -> new AwayAtEnd(analysis).of(problem.node()).contains(Shared.NODES_DOWN))
             .flatMap(problem -> problem.assessment().stream()).filter(assessment -> assessment.urgency() == Urgency.DOWN)
             .map(Assessment::rootCauses).findFirst().orElse(List.of());
     }
@@ -229,7 +234,7 @@ final class LeaderAtEnd {
         QuorumAtEnd quorum = nodes.quorum();
         String summary = sure ? "The quorum has no leader: " + reason(nodes) + "."
             : "The quorum may have no leader, because too few voters seem to be running.";
-        List<RootCause> refusal = refusal(NextStart.of(analysis), quorum);
+        List<RootCause> refusal = refusal(analysis);
         Assessment noLeader = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, summary).joining(refusal).about(quorum.down())
             .as(refusal.isEmpty() ? Assessment.Role.PLAIN : Assessment.Role.CONSEQUENCE)
             .because(howTheyWent(analysis, nodes))
@@ -238,6 +243,8 @@ final class LeaderAtEnd {
             .because((quorum.voters().size() == 1 ? "The quorum has only one voter. "
                 : "An election needs " + (quorum.voters().size() / 2 + 1) + " of the " + quorum.voters().size() + " voters. ")
                 + "Without a quorum leader, Kafka cannot fence brokers or elect partition leaders.")
+            .needs(new AwayAtEnd(analysis).faultsInLoss().stream().filter(Absence::isUnheard)
+                .flatMap(fault -> AbsenceSteps.whileAway(fault).stream()).toList())
             .needs(Action.start(quorum.down())).needs(afterKills(Histories.of(analysis), quorum.down()));
         List<Integer> unfenced = unfenced(analysis, nodes);
         if (unfenced.isEmpty()) {

@@ -18,6 +18,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
 import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
@@ -75,7 +76,7 @@ final class LoggedTrouble {
             return;
         }
         verdict.examined(logs.size());
-        List<LogTrouble> troubles = all(input);
+        List<LogTrouble> troubles = all(input.analysis());
         LoggedTrouble rule = new LoggedTrouble(input, troubles);
         LoggedTruncations truncations = new LoggedTruncations(input.analysis());
         for (LogTrouble trouble : troubles) {
@@ -87,17 +88,18 @@ final class LoggedTrouble {
             }
         }
         ChangedAddresses.check(input, verdict);
+        RepeatedTrouble.report(input.analysis(), fault -> fault.lostTerm().isEmpty(), verdict);
     }
 
-    static List<LogTrouble> all(ClusterInput input) {
-        return LogTrouble.of(input.textLogs(), Histories.of(input.analysis()).remedies());
+    static List<LogTrouble> all(Analysis analysis) {
+        return LogTrouble.of(analysis.textLogs(), List.of(analysis));
     }
 
     /** The nodes whose text logs say why they do not work at the end. Nobody has to be sent to read those. */
-    static Set<Integer> explainedNodes(ClusterInput input) {
-        return all(input).stream()
+    static Set<Integer> explainedNodes(Analysis analysis) {
+        return all(analysis).stream()
             .filter(trouble -> trouble.kind() == Kind.DOWN || trouble.kind() == Kind.BLOCKED)
-            .filter(trouble -> !trouble.isCampaign() && !LogTrouble.isOutdated(input.cluster(), trouble.node()))
+            .filter(trouble -> !trouble.isCampaign() && !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
             .flatMap(trouble -> trouble.node().nodeId().stream().boxed()).collect(Collectors.toSet());
     }
 
@@ -155,7 +157,7 @@ final class LoggedTrouble {
             return Optional.of(outdated || isChangedSince(trouble) ? Urgency.UNCERTAIN : Urgency.AT_RISK);
         }
         boolean matters = trouble.ended().isPresent()
-            || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty() || isLoneStandstill(trouble);
+            || !sameEvent.rootCauses(trouble, Urgency.OVER).isEmpty();
         return matters ? Optional.of(Urgency.OVER) : Optional.empty();
     }
 
@@ -163,7 +165,8 @@ final class LoggedTrouble {
     private Blame blame(LogTrouble trouble) {
         LogEvent last = trouble.events().isEmpty() ? cause(trouble) : trouble.events().get(trouble.events().size() - 1);
         if (trouble.kind() == Kind.ONGOING && last.is("HEARTBEAT_FAILED") && trouble.node().nodeId().isPresent()) {
-            return Histories.of(input.analysis()).ofFailedCalls(trouble.node().nodeId().getAsInt(), last.last().millis());
+            return Histories.of(input.analysis()).absences()
+                .ofFailedCalls(trouble.node().nodeId().getAsInt(), last.last().millis());
         }
         return trouble.blame();
     }
@@ -184,12 +187,6 @@ final class LoggedTrouble {
         return trouble.kind() == Kind.DOWN && trouble.node().nodeId().stream().anyMatch(id -> nodes.liveness(id).isKnownDown());
     }
 
-    /** A controller that only follows is missed by nobody when it stands still. */
-    private boolean isLoneStandstill(LogTrouble trouble) {
-        return trouble.events().get(0).is("STOOD_STILL") && trouble.node().nodeId().stream()
-            .anyMatch(id -> !Histories.of(input.analysis()).unnoticedStandstills(id).isEmpty());
-    }
-
     /** Whether somebody changed the stored settings of brokers after the node had last refused them. */
     private boolean isChangedSince(LogTrouble trouble) {
         LogEvent last = trouble.events().get(trouble.events().size() - 1);
@@ -205,7 +202,7 @@ final class LoggedTrouble {
     private Assessment assess(LogTrouble trouble, Urgency urgency, List<RootCause> shared, boolean outdated) {
         Sort sort = sort(trouble, urgency);
         List<RootCause> roots = new ArrayList<>(shared);
-        if (shared.isEmpty() || urgency == Urgency.DOWN) {
+        if (shared.isEmpty() || urgency == Urgency.DOWN && !sameEvent.isExplainedByFiles(trouble)) {
             roots.add(RootCause.own(LoggedTrouble.class, sort));
         }
         if (urgency == Urgency.DOWN) {
@@ -224,7 +221,7 @@ final class LoggedTrouble {
         if (!sameEvent.isExplainedByFiles(trouble)) {
             assessment = assessment.blaming(blame(trouble));
         }
-        if (!shared.isEmpty() && cause(trouble).is("STOOD_STILL") && !isLoneStandstill(trouble)) {
+        if (!shared.isEmpty() && cause(trouble).is("STOOD_STILL")) {
             // The incident tells the freeze, and cites the same line.
             assessment = assessment.as(Role.DETAIL);
         }

@@ -2,17 +2,24 @@ package kraftaudit.audit.rules;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import kraftaudit.audit.English;
-import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
+import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.AbsenceWords;
@@ -24,104 +31,125 @@ import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Reachability;
 
-/** Incidents that are over and had the same cause on the same nodes. They are one diagnosis, because it will happen again. */
+/** Faults that are over. Those with the same cause on the same nodes are one diagnosis, because it will happen again. */
 final class RepeatedTrouble {
     private static final int LISTED = 5;
 
-    private final Map<Incident, Assessment> byIncident = new IdentityHashMap<>();
+    private final Map<RootCause, Assessment> byRoot = new HashMap<>();
 
-    /** @param nodes empty if it strikes whichever node leads the quorum */
-    private record Pattern(CauseKind cause, List<Integer> nodes) {
+    /**
+     * @param nodes empty if it strikes whichever node leads the quorum
+     * @param reach whether the others can reach those again
+     */
+    private record Pattern(CauseKind cause, List<Integer> nodes, Reachability reach) {
+        static Pattern of(List<Absence> faults, Reachability reach) {
+            Blame blame = Blame.of(faults);
+            boolean ofLeader = faults.stream().allMatch(fault -> fault.isStall() && fault.lostTerm().isPresent());
+            return new Pattern(blame.kind(), ofLeader ? List.of() : blame.nodes(), reach);
+        }
+    }
+
+    /** An incident, or a fault that is in none. */
+    private record Occasion(RootCause root, List<Absence> faults) {
     }
 
     private RepeatedTrouble(Analysis analysis) {
-        Map<Pattern, List<Incident>> alike = new LinkedHashMap<>();
+        Map<Pattern, List<Occasion>> alike = new LinkedHashMap<>();
         for (Incident incident : analysis.unplanned()) {
-            pattern(incident).ifPresent(pattern -> alike.computeIfAbsent(pattern, key -> new ArrayList<>()).add(incident));
+            if (canRepeat(incident)) {
+                alike.computeIfAbsent(Pattern.of(incident.absences(), Reachability.RESTORED), key -> new ArrayList<>())
+                    .add(new Occasion(RootCause.of(incident), incident.absences()));
+            }
         }
-        alike.forEach((pattern, incidents) -> {
-            if (incidents.size() > 1) {
-                Assessment all = assess(Nodes.of(analysis), pattern, incidents);
-                incidents.forEach(incident -> byIncident.put(incident, all));
+        for (Absence fault : unrecorded(analysis)) {
+            alike.computeIfAbsent(Pattern.of(List.of(fault), Histories.of(analysis).absences().reach(fault)),
+                key -> new ArrayList<>()).add(new Occasion(RootCause.own(RepeatedTrouble.class, fault), List.of(fault)));
+        }
+        alike.forEach((pattern, occasions) -> {
+            if (occasions.size() > 1 || !(occasions.get(0).root() instanceof RootCause.OfIncident)) {
+                Assessment all = assess(Nodes.of(analysis), pattern, occasions);
+                occasions.forEach(occasion -> byRoot.put(occasion.root(), all));
             }
         });
     }
 
-    /** What an incident has in common with others; empty if it stands alone. */
-    static Optional<Assessment> of(Analysis analysis, Incident incident) {
-        return Optional.ofNullable(analysis.derived(RepeatedTrouble.class, RepeatedTrouble::new).byIncident.get(incident));
+    /** Those that are over, and that neither a record nor a logged error tells. */
+    private static List<Absence> unrecorded(Analysis analysis) {
+        return Histories.of(analysis).chronicle().unrecorded().stream().filter(fault -> !fault.lasts() && !fault.isStated())
+            .toList();
     }
 
-    private static Optional<Pattern> pattern(Incident incident) {
+    /** The diagnosis that an incident has in common with other trouble; empty if it stands alone. */
+    static Optional<Assessment> of(Analysis analysis, RootCause root) {
+        return Optional.ofNullable(analysis.derived(RepeatedTrouble.class, RepeatedTrouble::new).byRoot.get(root));
+    }
+
+    /** Reports some of the faults that are in no incident. */
+    static void report(Analysis analysis, Predicate<Absence> wanted, Verdict verdict) {
+        Map<Assessment, List<Absence>> alike = unrecorded(analysis).stream().filter(wanted).collect(Collectors.groupingBy(
+            fault -> of(analysis, RootCause.own(RepeatedTrouble.class, fault))
+            .orElseThrow(), LinkedHashMap::new, Collectors.toList()));
+        alike.forEach((assessment, faults) -> {
+            Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(faults.get(0).from()),
+                Optional.empty(), false);
+            verdict.broken(Severity.NOTE, first, "", "", String.join(", ", AbsenceWords.clauses(faults)), List.of(assessment));
+        });
+    }
+
+    private static boolean canRepeat(Incident incident) {
         List<Absence> absences = incident.absences();
-        Blame blame = Blame.of(absences);
+        CauseKind kind = Blame.of(absences).kind();
         boolean oneCause = !absences.isEmpty()
-            && absences.stream().allMatch(absence -> absence.cause() == blame.kind() && !absence.isCausedByLeader());
+            && absences.stream().allMatch(absence -> absence.cause() == kind && !absence.isCausedByLeader());
         boolean stalls = absences.stream().allMatch(Absence::isStall);
-        if (incident.lasts() || incident.mayLoseData() || !oneCause || !stalls && blame.kind() != CauseKind.KILLED) {
-            return Optional.empty();
-        }
-        boolean ofLeader = stalls && absences.stream().allMatch(absence -> absence.lostTerm().isPresent());
-        return Optional.of(new Pattern(blame.kind(), ofLeader ? List.of() : blame.nodes()));
+        return !incident.lasts() && !incident.mayLoseData() && oneCause && (stalls || kind == CauseKind.KILLED);
     }
 
-    /** Leaders that lost the lead for one cause, and are in no incident. */
-    static Assessment ofLeaders(Nodes nodes, List<Absence> absences, Reachability reach) {
-        Urgency urgency = switch (reach) {
+    private static Assessment assess(Nodes nodes, Pattern pattern, List<Occasion> occasions) {
+        List<Absence> absences = occasions.stream().flatMap(occasion -> occasion.faults().stream())
+            .sorted(Comparator.comparingLong(Absence::from)).toList();
+        int times = pattern.nodes().size() > 1 ? occasions.size() : absences.size();
+        String who = pattern.nodes().isEmpty() ? "the active controller" : nodes.name(pattern.nodes());
+        String summary = times == 1 ? once(nodes, pattern, absences.get(0))
+            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ".";
+        Urgency urgency = switch (pattern.reach()) {
             case BROKEN -> Urgency.AT_RISK;
             case NOT_SHOWN -> Urgency.UNCERTAIN;
             case RESTORED -> Urgency.OVER;
         };
-        CauseKind cause = absences.get(0).cause();
-        Assessment assessment = assess(nodes, urgency, new Pattern(cause, List.of()), absences, absences.size(),
-            List.of(RootCause.own(RepeatedTrouble.class, absences)));
-        if (reach != Reachability.RESTORED && absences.size() == 1) {
-            assessment = assessment.needs(Action.of(Action.Type.FOLLOW_UP, assessment.nodes(), AbsenceWords.advice(cause)));
-        }
-        if (reach == Reachability.RESTORED) {
-            return assessment;
-        }
-        return assessment.saying(assessment.summary() + " The files do not show whether the other nodes can reach "
-            + (absences.size() == 1 ? "it" : nodes.name(assessment.nodes())) + " again.")
-            .because("The node can look healthy even while a firewall blocks connections to it.");
-    }
-
-    private static Assessment assess(Nodes nodes, Pattern pattern, List<Incident> incidents) {
-        List<Absence> absences = incidents.stream().flatMap(incident -> incident.absences().stream())
-            .sorted(Comparator.comparingLong(Absence::from)).toList();
-        boolean together = absences.stream().map(Absence::node).distinct().count() > 1 && !pattern.nodes().isEmpty();
-        return assess(nodes, Urgency.OVER, pattern, absences, together ? incidents.size() : absences.size(),
-            incidents.stream().map(RootCause::of).toList());
-    }
-
-    private static Assessment assess(Nodes nodes, Urgency urgency, Pattern pattern, List<Absence> absences, int times,
-        List<RootCause> rootCause) {
-        String who = pattern.nodes().isEmpty() ? "the active controller" : nodes.name(pattern.nodes());
-        boolean once = absences.size() == 1 && pattern.nodes().isEmpty();
-        String summary = once ? once(nodes, pattern, absences.get(0))
-            : who + " " + verb(pattern) + " " + LogWords.times(times) + length(absences) + ".";
         Blame blame = Blame.of(absences);
-        Assessment assessment = Assessment.of(urgency, rootCause, English.sentences(List.of(summary)))
+        Assessment assessment = Assessment.of(urgency, occasions.stream().map(Occasion::root).toList(),
+                English.sentences(List.of(summary)))
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
-            .because(once ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
-            .needs(times == 1 ? List.of() : absences.stream().map(AbsenceSteps::afterwards).distinct().toList());
+            .because(times == 1 ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
+            .needs(times == 1 && urgency == Urgency.OVER ? List.of()
+                : absences.stream().map(AbsenceSteps::afterwards).distinct().toList());
         if (pattern.nodes().isEmpty()) {
             assessment = assessment.because((times == 1 ? "The" : "Each time, the") + " other voters stopped hearing from the "
                 + "leader, and elected another one.");
         }
-        return assessment.because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
+        assessment = assessment.because(AbsenceWords.evidence(absences.get(0), nodes::name).stream().toList());
+        if (urgency == Urgency.OVER) {
+            return assessment;
+        }
+        return assessment.saying(assessment.summary() + " The files do not show whether the other nodes can reach "
+                + (times == 1 ? "it" : nodes.name(blame.nodes())) + " again.")
+            .because("The node can look healthy even while a firewall blocks connections to it.");
     }
 
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
-        return nodes.name(List.of(absence.node())) + " " + verb(pattern) + length + " at " + TimeWords.second(absence.from())
-            + " while leading the quorum.";
+        return nodes.name(List.of(absence.node())) + " " + verb(pattern) + length
+            + (absence.isMissedLate() ? " at or before " : " at ") + TimeWords.second(absence.from())
+            + (pattern.nodes().isEmpty() ? " while leading the quorum." : ".");
     }
 
     private static String verb(Pattern pattern) {
         String was = pattern.nodes().size() > 1 ? "were" : "was";
         return switch (pattern.cause()) {
             case KILLED -> was + " killed";
+            case POWER_LOSS -> "lost power";
+            case DISK_RESTORED -> "seems to have restarted from an older copy of the data";
             case FROZEN -> "froze";
             case CUT_OFF -> was + " cut off from the other nodes";
             case SLOW_NETWORK -> "had timeouts on requests to the active controller";

@@ -1,11 +1,8 @@
 package kraftaudit.audit.rules;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,15 +15,14 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogTrouble;
-import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.logs.trouble.Symptoms;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.start.StartRules;
 import kraftaudit.replay.cluster.KnownMessage;
 import kraftaudit.replay.cluster.LogEvent;
-import kraftaudit.replay.cluster.LogLine;
 import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -48,26 +44,11 @@ final class SameEvent {
     private final Analysis analysis;
     private final Nodes nodes;
     private final Symptoms symptoms;
-    /** The incidents of which each line states a cause. */
-    private final Map<LogLine, List<Incident>> incidents = new HashMap<>();
 
     SameEvent(ClusterInput input, Nodes nodes, List<LogTrouble> troubles) {
         analysis = input.analysis();
         this.nodes = nodes;
         symptoms = new Symptoms(away(input, nodes, troubles));
-        for (Incident incident : analysis.unplanned()) {
-            StatedCause.of(incident).stream().filter(cause -> isOnlyCause(incident, cause.node()))
-                .forEach(cause -> incidents.computeIfAbsent(cause.line(), line -> new ArrayList<>()).add(incident));
-        }
-    }
-
-    /** The trouble of one node must not stand for an incident in which others failed for another reason. */
-    static boolean isOnlyCause(Incident incident, int node) {
-        Set<CauseKind> own = incident.absences().stream().filter(absence -> absence.node() == node)
-            .map(absence -> absence.blame().kind()).collect(Collectors.toSet());
-        return incident.absences().stream().filter(absence -> absence.node() != node).map(absence -> absence.blame().kind())
-            .filter(kind -> kind.isShown() && kind != CauseKind.STOPPED)
-            .allMatch(kind -> kind != CauseKind.KILLED && own.contains(kind));
     }
 
     /** The nodes that any source shows to be down or out of reach at the end. */
@@ -76,9 +57,10 @@ final class SameEvent {
         QuorumAtEnd quorum = nodes.quorum();
         Set<Integer> away = new HashSet<>(quorum.electionsFail() || quorum.isDeserted() ? quorum.voters() : quorum.down());
         nodes.all().stream().filter(id -> histories.node(id).isAway() || nodes.liveness(id).isKnownDown()).forEach(away::add);
-        histories.wrongAddresses().stream().filter(wrong -> wrong.corrected().isEmpty()).forEach(wrong -> away.add(wrong.node()));
-        histories.lostLeads().stream().filter(lost -> histories.reach(lost) == Reachability.BROKEN)
-            .forEach(lost -> away.add(lost.node()));
+        histories.absences().wrongAddresses().stream().filter(wrong -> wrong.corrected().isEmpty())
+            .forEach(wrong -> away.add(wrong.node()));
+        histories.chronicle().unrecorded().stream().filter(fault -> histories.absences().reach(fault) == Reachability.BROKEN)
+            .forEach(fault -> away.add(fault.node()));
         troubles.stream().filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN).map(LogTrouble::node)
             .filter(log -> !LogTrouble.isOutdated(input.cluster(), log)).flatMapToInt(log -> log.nodeId().stream())
             .filter(id -> nodes.liveness(id) != Liveness.RUNNING).forEach(away::add);
@@ -87,19 +69,20 @@ final class SameEvent {
 
     /** The root causes under which the other rules report it. */
     List<RootCause> rootCauses(LogTrouble trouble, Urgency urgency) {
-        List<RootCause> roots = new ArrayList<>();
-        Stream<LogEvent> lines = trouble.kind() == LogTrouble.Kind.SURVIVED ? trouble.events().stream().limit(1)
-            : Stream.concat(trouble.events().stream(), trouble.endings().stream().flatMap(ending -> ending.cause().stream()));
-        lines.forEach(event -> incidents.getOrDefault(event.line(), List.of()).forEach(one -> roots.add(RootCause.of(one))));
+        // What a process survived again and again must not join all the incidents in which it did.
+        List<RootCause> roots = analysis.unplanned().stream()
+            .filter(incident -> incident.absences().stream().anyMatch(trouble::tells))
+            .limit(trouble.kind() == LogTrouble.Kind.SURVIVED ? 1 : Long.MAX_VALUE).map(RootCause::of)
+            .collect(Collectors.toList());
+        problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
         int node = trouble.node().nodeId().orElse(-1);
         if (urgency == Urgency.DOWN && node >= 0) {
-            problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
-            ofQuorum(node).ifPresent(roots::add);
-            Histories.of(analysis).lastingIncidents(node).forEach(one -> roots.add(RootCause.of(one)));
+            if (nodes.quorum().electionsFail() && nodes.quorum().campaigning().contains(node)) {
+                roots.add(Shared.FAILED_ELECTIONS);
+            }
+            roots.addAll(new AwayAtEnd(analysis).of(node));
         } else if (trouble.kind() == LogTrouble.Kind.ONGOING && Trait.ABOUT_PEER.isIn(trouble.events().get(0))) {
             stillOutOfSync(node).forEach(one -> roots.add(RootCause.of(one)));
-        } else {
-            problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
         }
         return roots.stream().distinct().toList();
     }
@@ -154,6 +137,10 @@ final class SameEvent {
 
     /** Whether the log only says that the node gave up, is waiting or cannot log in, and the files show why. */
     boolean isExplainedByFiles(LogTrouble trouble) {
+        if (trouble.kind() == LogTrouble.Kind.BLOCKED && isVague(trouble)
+            && trouble.node().nodeId().stream().anyMatch(id -> Histories.of(analysis).chronicle().lasting(id).isPresent())) {
+            return true;
+        }
         return problems(trouble).stream().anyMatch(problem -> isVague(trouble) || isAboutCredentials(problem));
     }
 
@@ -194,14 +181,6 @@ final class SameEvent {
     private static List<Assessment> on(List<Integer> ids, Stream<Problem> problems) {
         return problems.flatMap(problem -> problem.assessment().stream())
             .filter(problem -> !Collections.disjoint(problem.nodes(), ids)).toList();
-    }
-
-    private Optional<RootCause> ofQuorum(int node) {
-        QuorumAtEnd quorum = nodes.quorum();
-        if (quorum.electionsFail()) {
-            return Optional.<RootCause>of(Shared.FAILED_ELECTIONS).filter(any -> quorum.campaigning().contains(node));
-        }
-        return Optional.<RootCause>of(Shared.NODES_DOWN).filter(any -> quorum.hasNoLeader() && quorum.down().contains(node));
     }
 
     private List<Incident> stillOutOfSync(int node) {

@@ -11,10 +11,10 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.words.IncidentWords;
@@ -22,6 +22,7 @@ import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.CutStarts;
@@ -58,15 +59,11 @@ final class UnfinishedNodes {
         return loads;
     }
 
-    /** What else reports that the node is away. */
-    private List<RootCause> incidents(int node) {
-        return Histories.of(analysis).lastingIncidents(node).stream().map(RootCause::of).toList();
-    }
-
     private void reportCut(int node, CutStarts cut) {
         List<Integer> ids = List.of(node);
         Tale story = Stories.of(cut, nodes.name(ids));
-        Assessment assessment = Assessment.of(Urgency.DOWN, CutStarts.class, story.summary()).joining(incidents(node))
+        Assessment assessment = Assessment.of(Urgency.DOWN, CutStarts.class, story.summary())
+            .joining(new AwayAtEnd(analysis).incidents(node))
             .as(Assessment.Role.CAUSE).about(ids).blaming(cut.blame(node)).at(cut.since().utc().orElse(-1))
             .because(story.rest().orElseThrow()).shownBy(List.of(cut.latest().ending().orElseThrow().line().toString()))
             .needs(Action.of(Action.Type.CHECK, ids, Stories.GIVE_TIME)).needs(Action.start(ids));
@@ -76,7 +73,7 @@ final class UnfinishedNodes {
     private void reportLoading(NodeEnd node) {
         List<Integer> ids = List.of(node.id());
         Startup startup = node.startup().orElseThrow();
-        List<RootCause> incidents = incidents(node.id());
+        List<RootCause> incidents = new AwayAtEnd(analysis).incidents(node.id());
         String found = nodes.name(ids) + " is still starting: " + LogWords.startup(startup);
         Assessment assessment = Assessment.of(incidents.isEmpty() ? Urgency.AT_RISK : Urgency.DOWN, Startup.class,
             IncidentWords.sentence(found)).joining(incidents).as(Assessment.Role.CAUSE).about(ids).at(node.since())
@@ -104,7 +101,8 @@ final class UnfinishedNodes {
             .map(RootCause::of).toList();
         Optional<FailedCalls> timeouts = analysis.textLogs().ofNode(node).stream().flatMap(log -> log.failedCalls().stream())
             .filter(calls -> calls.purpose() == FailedCalls.Purpose.QUORUM).reduce((earlier, later) -> later)
-            .filter(FailedCalls::timedOut);
+            .filter(calls -> calls.timedOut()
+                && analysis.last().timestamp() - calls.last().millis() <= Absences.FENCED_WITHIN_MS);
         String found = nodes.name(ids) + " is running, but its metadata log does not grow";
         Assessment assessment = Assessment.of(Urgency.AT_RISK, UnfinishedNodes.class, IncidentWords.sentence(found))
             .joining(effects).as(Assessment.Role.CAUSE).about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids));

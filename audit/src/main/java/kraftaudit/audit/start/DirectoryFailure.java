@@ -1,18 +1,12 @@
 package kraftaudit.audit.start;
 
-import java.util.ArrayList;
-import java.util.List;
 import kraftaudit.audit.advice.Assessment;
-import kraftaudit.audit.advice.RootCause;
-import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.replay.crash.Liveness;
-import kraftaudit.replay.health.Episode;
-import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Whether a failed log directory stops a node, and what shows that it did. */
 final class DirectoryFailure {
@@ -29,14 +23,7 @@ final class DirectoryFailure {
         if (problem.effect() != Problem.Effect.REFUSES || analysis.replicas().liveness(problem.node()) == Liveness.RUNNING) {
             return problem;
         }
-        List<RootCause> roots = new ArrayList<>();
-        QuorumAtEnd quorum = QuorumSigns.atEnd(analysis);
-        if (quorum.hasNoLeader() && !quorum.electionsFail() && quorum.down().contains(problem.node())) {
-            roots.add(Shared.NODES_DOWN);
-        }
-        analysis.unplanned().stream().filter(incident -> incident.of(Episode.Type.BROKER_DOWN).stream()
-            .anyMatch(episode -> episode.node() == problem.node() && episode.lasts())).map(RootCause::of).forEach(roots::add);
-        return problem.assessed(own -> own.joining(roots).as(Assessment.Role.CAUSE));
+        return problem.assessed(own -> own.joining(new AwayAtEnd(analysis).of(problem.node())).as(Assessment.Role.CAUSE));
     }
 
     /** @param message an id of the catalogue of messages */

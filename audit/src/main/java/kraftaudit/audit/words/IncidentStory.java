@@ -3,8 +3,6 @@ package kraftaudit.audit.words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.stream.Collectors;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
@@ -87,14 +85,6 @@ final class IncidentStory {
         return clauses.size() == 2 && !causes.explained().isEmpty();
     }
 
-    /** Whether there are two known causes, and all that the first clause tells began before anything in the second. */
-    private boolean isInOrder() {
-        List<Absence> known = causes.explained();
-        Map<Boolean, LongSummaryStatistics> times = known.stream().collect(Collectors.partitioningBy(
-            absence -> absence.cause() == known.get(0).cause(), Collectors.summarizingLong(Absence::from)));
-        return times.get(false).getCount() > 0 && times.get(false).getMin() - times.get(true).getMax() > TOGETHER_MS;
-    }
-
     private void withOutage() {
         if (incident.outageLasts()) {
             lastingOutage();
@@ -103,8 +93,7 @@ final class IncidentStory {
             boolean newDisk = causes.explained().stream().anyMatch(absence -> absence.cause() == CauseKind.DISK_REPLACED);
             say(clauses.get(0) + (newDisk ? "; " : ", and ") + IncidentWords.outage(incident));
         } else if (down.isEmpty() && hasTwoKnownCauses()) {
-            say("in an incident that began " + beginning() + ", " + clauses.get(0) + (isInOrder() ? ", and then " : ", and ")
-                + clauses.get(1));
+            say("in an incident that began " + beginning() + ", " + IncidentCauses.joined(clauses));
             say(IncidentWords.outage(incident));
         } else {
             sayWhoIsDown();
@@ -203,7 +192,11 @@ final class IncidentStory {
 
     /** A controller that restarts ends a time without a leader, so that alone is no cause. */
     private boolean hasOneCause() {
-        return clauses.size() == 1 && (incident.type() != Incident.Type.NO_QUORUM_LEADER || !causes.explained().isEmpty());
+        List<Absence> known = causes.explained();
+        if (known.isEmpty()) {
+            return clauses.size() == 1 && incident.type() != Incident.Type.NO_QUORUM_LEADER;
+        }
+        return clauses.size() == 1 || known.equals(incident.absences()) && known.stream().allMatch(known.get(0)::beginsWith);
     }
 
     /** Whether its clauses describe how things are at the end, and not an event. */

@@ -103,8 +103,8 @@ class CausesTest {
     void aLostQuorumLeadsAndAnEarlierFaultKeepsItsStep() throws Exception {
         JsonNode audit = audit(input("faults-in-a-row"));
 
-        assertEquals(List.of("DOWN SETTING [2]", "DOWN SETTING [1]"), typedDiagnoses(audit).subList(0, 2));
-        assertHas(first(audit, "cause"), "The quorum has no leader");
+        assertEquals(List.of("DOWN KILLED [3]", "DOWN SETTING [1]", "DOWN SETTING [2]"), typedDiagnoses(audit).subList(0, 3));
+        assertHas(first(audit, "summary"), "The quorum has no leader");
         assertHas(audit.get("plan").toString(), "advertised.listeners");
     }
 

@@ -35,9 +35,10 @@ class FaultsInTurnTest {
     }
 
     @Test
-    void votersThatStoodStillExplainWhyThereWasNoLeader() {
+    void votersThatStoodStillExplainWhyThereWasNoLeader() throws Exception {
+        assertHas(typedDiagnoses(audit(ALL_NODES)).toString(), "OVER FROZEN [1,2,3]");
         assertHas(Ran.run("audit", ALL_NODES).flat(),
-            "01:03:33Z, controllers 1 and 3 froze for 22 s, and the quorum had no working leader for 22 s");
+            "controllers 1 and 3 froze for 22 s, and the quorum had no working leader for 22 s");
     }
 
     @Test

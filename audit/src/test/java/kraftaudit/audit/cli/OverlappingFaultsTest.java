@@ -6,10 +6,13 @@ import static kraftaudit.audit.cli.CausesTest.first;
 import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** No fault hides another. The file truth.md in each archive says what was done to the cluster. */
 class OverlappingFaultsTest {
@@ -55,8 +58,8 @@ class OverlappingFaultsTest {
     void theNodeThatRanThroughoutHasNotCrashed() throws Exception {
         JsonNode audit = audit(input("failed-start-and-full-disk"));
 
-        assertEquals("DOWN DISK_FULL [1]", typedDiagnoses(audit).get(0));
-        assertHas(first(audit, "cause"), "Node 3 failed to start", "The quorum has no leader");
+        assertEquals(List.of("DOWN DISK_FULL [1]", "DOWN SETTING [3]"), typedDiagnoses(audit).subList(0, 2));
+        assertHas(first(audit, "cause"), "The quorum has no leader");
         assertEquals(List.of("CHECK [1]", "CHANGE_SETTING [3]", "START [1,3]"), steps(audit).subList(0, 3));
     }
 
@@ -67,7 +70,7 @@ class OverlappingFaultsTest {
 
     @Test
     void aLossNamesWhatHappenedToTheDisk() throws Exception {
-        assertEquals(List.of("LOST POWER_LOSS [3]", "DOWN DISK_ERROR [1]"),
+        assertEquals(List.of("LOST POWER_LOSS [3]", "DOWN POWER_LOSS [3]", "DOWN DISK_ERROR [1]"),
             typedDiagnoses(audit(input("read-only-and-power-loss"))));
     }
 
@@ -106,8 +109,26 @@ class OverlappingFaultsTest {
     void aFreezeThatIsOverDoesNotExplainThePresent() throws Exception {
         JsonNode audit = audit(input("thawed-and-wrong-voters"));
 
-        assertEquals(List.of("DOWN SETTING [4]", "OVER KILLED [5]", "OVER KILLED [2]"), typedDiagnoses(audit));
+        assertEquals(List.of("DOWN SETTING [4]", "OVER FROZEN [6]", "OVER KILLED [5]", "OVER KILLED [2]"), typedDiagnoses(audit));
         assertHas(first(audit, "cause"), "below min ISR after brokers 4 and 6 were shut down");
+    }
+
+    /** The faults are those of each truth.md. Repeats on one node are one diagnosis. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        faults-in-a-row-over | FROZEN [2]; KILLED [1]; KILLED [3]; SETTING [1]; SETTING [2]
+        killed-and-frozen    | FROZEN [1]; KILLED [3]
+        killed-and-full-disk | DISK_FULL [1]; KILLED [2]
+        """)
+    void eachFaultHasOneDiagnosis(String capture, String faults) throws Exception {
+        assertEquals(List.of(faults.split("; ")), typedDiagnoses(audit(input(capture))).stream()
+            .filter(told -> !told.startsWith("UNCERTAIN")).map(told -> told.substring(told.indexOf(' ') + 1)).sorted().toList());
+    }
+
+    @Test
+    void nodesThatVanishTogetherShareThePowerLoss() throws Exception {
+        List<String> told = typedDiagnoses(audit("src/test/repairs/repair-overtaken.tar.xz"));
+        assertTrue(told.contains("OVER POWER_LOSS [1,2,3,8,9]"), told::toString);
     }
 
     @Test

@@ -2,12 +2,13 @@ package kraftaudit.audit.cli;
 
 import static kraftaudit.audit.cli.CausesTest.assertHas;
 import static kraftaudit.audit.cli.CausesTest.audit;
-import static kraftaudit.audit.cli.CausesTest.first;
+import static kraftaudit.audit.cli.CausesTest.typedDiagnoses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,9 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SeveralTroublesTest {
     /** The disk of node 1 was filled. After its restart, all three nodes were killed. */
     @Test
-    void twoCausesAreToldInTheirOrder() throws Exception {
+    void twoCausesAreTwoDiagnoses() throws Exception {
         JsonNode audit = audit("src/test/causes/full-disk-then-all-killed.tar.xz");
-        assertHas(first(audit, "summary"), "node 1 halted, and then nodes 1, 2 and 3 were killed.");
+        assertEquals(List.of("OVER KILLED [1,2,3]", "OVER DISK_FULL [1]"), typedDiagnoses(audit).subList(0, 2));
         assertHas(audit.get("plan").toString(), "On nodes 1, 2 and 3: Find out why Kafka was killed.");
     }
 

@@ -1,5 +1,6 @@
 package kraftaudit.audit.faults;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -24,13 +25,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the simulation that {@link FaultCampaign} runs. */
+/** A slice of {@link FaultCampaign}, and the checks of the simulation itself. */
 class FaultSimulationTest {
+    private static final int HISTORIES = 25;
     /** Node 3 is killed and comes back, and then node 1 is cut off for good. */
     private static final long MIXED = 1;
 
     @TempDir
     Path folder;
+
+    @Test
+    void everyFaultIsToldOnceAndRightly() throws Exception {
+        for (long seed = 0; seed < HISTORIES; seed++) {
+            History history = new History(seed);
+            assertEquals(List.of(), FaultCampaign.judge(history, FaultCampaign.less(seed), folder, UnaryOperator.identity()),
+                seed + ": " + history);
+        }
+    }
 
     private static Arguments mistake(Invariant broken, UnaryOperator<List<Told>> change) {
         return Arguments.of(broken, change);

@@ -7,7 +7,6 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.replay.nodes.Absence;
 
 /**
@@ -42,9 +41,8 @@ record Told(String kind, List<Integer> nodes, State state, long time) {
 
     /** What {@code incidents} tells: within its incidents, and beside them. */
     static List<Told> byIncidents(Analysis analysis) {
-        Stream<Absence> within = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()
-            .filter(absence -> !incident.planned() || !absence.failedStarts().isEmpty()));
-        Stream<Absence> beside = Histories.of(analysis).unrecorded(Nodes.of(analysis).all()).stream();
+        Stream<Absence> within = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream());
+        Stream<Absence> beside = Histories.of(analysis).chronicle().unrecorded().stream();
         return Stream.concat(within, beside).filter(absence -> !absence.isCausedByLeader()).map(Told::of).toList();
     }
 

@@ -17,7 +17,9 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Origin;
 
@@ -213,17 +215,20 @@ public final class Incidents {
             long missedBy = Math.min(until + Thresholds.AFTERMATH, notices.nextSilence(until));
             int onlyVoter = intent.onlyVoter(episode).orElse(-1);
             return first(troubles, down -> down.isFailure() && down.began().time() >= until
-                    && down.began().time() <= missedBy && !notices.failedAfter(down, until))
+                    && down.began().time() <= missedBy
+                    && notices.absence(down).filter(fault -> fault.isFault() && fault.workedUntil() > until).isEmpty())
                 .or(() -> first(groups(Incident.Type.RESTART), down -> down.node() == onlyVoter
                     && down.began().time() <= from && down.until(end).timestamp() >= until));
         }
         Predicate<Episode> ownBroker = down -> notices.isBrokerOf(down, episode);
+        Predicate<Episode> ownFault = ownBroker.and(down -> notices.absence(down).filter(Absence::isFault).isPresent());
+        Optional<EpisodeGroup> same = first(troubles, ownFault).or(() -> first(groups(Incident.Type.RESTART), ownFault));
         if (episode.type() != Episode.Type.CONTROLLER_RESTART) {
-            return first(troubles, ownBroker);
+            return same.or(() -> first(troubles, ownBroker));
         }
         Predicate<Episode> silence = pause -> pause.type() == Episode.Type.NO_QUORUM_LEADER && from >= pause.began().time()
             && from - pause.until(end).timestamp() <= Thresholds.AFTERMATH;
-        return first(troubles, ownBroker.and(Episode::isFailure)).or(() -> first(troubles, silence))
+        return same.or(() -> first(troubles, ownBroker.and(Episode::isFailure))).or(() -> first(troubles, silence))
             .or(() -> first(groups(Incident.Type.NO_QUORUM_LEADER), silence));
     }
 
@@ -232,9 +237,7 @@ public final class Incidents {
     }
 
     private List<Incident> ranked() {
-        for (EpisodeGroup group : joined()) {
-            found.add(facts.incident(typeOf(group), group));
-        }
+        joined().forEach(group -> parts(group).forEach(part -> found.add(facts.incident(typeOf(part), part))));
         others.forEach((type, groups) -> {
             List<EpisodeGroup> together = switch (type) {
                 case FULL_SHUTDOWN, SPLIT, LOST_CHANGES, ELECTION_STORM, UPGRADE -> groups;
@@ -242,7 +245,11 @@ public final class Incidents {
                 default -> EpisodeGroup.series(groups, Thresholds.SERIES);
             };
             for (EpisodeGroup group : together) {
-                addWithIntent(type, group);
+                if (type == Incident.Type.NO_QUORUM_LEADER || type == Incident.Type.VOTERS_BEHIND) {
+                    parts(group).forEach(part -> found.add(facts.incident(typeOf(part), part)));
+                } else {
+                    addWithIntent(type, group);
+                }
             }
         });
         found.sort(Comparator.comparingLong(incident -> incident.from().offset()));
@@ -250,11 +257,16 @@ public final class Incidents {
             found.stream().filter(Incident::planned)).toList();
     }
 
+    private List<EpisodeGroup> parts(EpisodeGroup group) {
+        return new Parts(group, notices, intent.voters(), end).of(group);
+    }
+
     /** A node that was killed during planned work is no part of it. */
     private void addWithIntent(Incident.Type type, EpisodeGroup group) {
         boolean hasStops = type == Incident.Type.RESTART || type == Incident.Type.BROKER_REMOVED;
         List<EpisodeGroup> abrupt = hasStops ? EpisodeGroup.series(intent.abruptIn(group), Thresholds.SECOND) : List.of();
-        abrupt.forEach(failure -> found.add(facts.incident(Incident.Type.UNEXPLAINED_RESTART, failure)));
+        abrupt.stream().flatMap(together -> parts(together).stream())
+            .forEach(failure -> found.add(facts.incident(Incident.Type.UNEXPLAINED_RESTART, failure)));
         EpisodeGroup rest = abrupt.isEmpty() ? group
             : group.only(episode -> abrupt.stream().noneMatch(failure -> failure.any(own -> own == episode)));
         if (!rest.episodes().isEmpty()) {
@@ -300,13 +312,14 @@ public final class Incidents {
         return incidents;
     }
 
-    /** The failures that are part of a series of one broker. */
+    /** The failures that are part of a series of one broker and one kind. */
     private Set<EpisodeGroup> flaps(List<EpisodeGroup> downs) {
         Set<EpisodeGroup> flaps = new HashSet<>();
-        Map<Integer, List<EpisodeGroup>> series = new HashMap<>();
+        Map<List<Object>, List<EpisodeGroup>> series = new HashMap<>();
         for (EpisodeGroup group : downs) {
             if (intent.isFailure(group.down())) {
-                List<EpisodeGroup> own = series.computeIfAbsent(group.down().node(), broker -> new ArrayList<>());
+                CauseKind kind = notices.absence(group.down()).map(Absence::family).orElse(CauseKind.NOT_SHOWN);
+                List<EpisodeGroup> own = series.computeIfAbsent(List.of(group.down().node(), kind), any -> new ArrayList<>());
                 if (!own.isEmpty() && group.from() - own.get(own.size() - 1).from() > Thresholds.SERIES) {
                     own.clear();
                 }
@@ -330,7 +343,13 @@ public final class Incidents {
             return Incident.Type.BROKER_FLAPPING;
         } else if (group.has(Episode.Type.OFFLINE)) {
             return Incident.Type.PARTITIONS_OFFLINE;
+        } else if (group.has(Episode.Type.BELOW_MIN_ISR)) {
+            return Incident.Type.BELOW_MIN_ISR;
+        } else if (group.any(episode -> episode.isOfBroker() || episode.partition().isPresent())) {
+            return Incident.Type.BROKERS_DOWN;
+        } else if (group.has(Episode.Type.NO_QUORUM_LEADER)) {
+            return Incident.Type.NO_QUORUM_LEADER;
         }
-        return group.has(Episode.Type.BELOW_MIN_ISR) ? Incident.Type.BELOW_MIN_ISR : Incident.Type.BROKERS_DOWN;
+        return group.lasts() ? Incident.Type.VOTERS_BEHIND : Incident.Type.UNEXPLAINED_RESTART;
     }
 }

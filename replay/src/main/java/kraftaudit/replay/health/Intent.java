@@ -3,7 +3,9 @@ package kraftaudit.replay.health;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
@@ -33,6 +35,11 @@ final class Intent {
         int index = Sorted.first(leaders.size(), i -> leaders.get(i).at().epoch() >= epoch);
         return index < leaders.size() && leaders.get(index).at().epoch() == epoch ? Optional.of(leaders.get(index))
             : Optional.empty();
+    }
+
+    /** All that have ever voted. */
+    Set<Integer> voters() {
+        return leaders.stream().flatMap(change -> change.voters().stream()).map(voter -> voter.id()).collect(Collectors.toSet());
     }
 
     /** The node that ended a time without a leader, if it is the only voter. */
@@ -74,9 +81,10 @@ final class Intent {
         return down.lasts() && (notices.absence(down).filter(Absence::isSilent).isPresent() || notices.lacksShutdown(down));
     }
 
-    /** A restart may have been wanted, but a start that fails never is. */
+    /** A restart may have been wanted, but a halt or a start that fails never is. */
     boolean wentWrong(Episode down) {
-        return notices.absence(down).filter(Absence::isFailedRestart).isPresent();
+        return notices.absence(down).filter(absence -> absence.isStated() && absence.ending().isPresent()
+            || absence.isFailedRestart()).isPresent();
     }
 
     /** Whether a broker went down, and neither the metadata log nor its text log shows a shutdown. */

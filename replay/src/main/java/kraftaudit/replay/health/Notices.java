@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Notice;
 
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
@@ -33,7 +33,9 @@ final class Notices {
     Notices(Absences absences, Health health, List<Episode> quorum) {
         this.absences = absences;
         silences = Episode.only(Episode.Type.NO_QUORUM_LEADER, quorum);
-        standstills = silences.isEmpty() ? List.of() : absences.standstills();
+        standstills = silences.isEmpty() ? List.of()
+            : Stream.concat(absences.lostLeads().stream(), absences.standstills().stream())
+            .filter(stall -> stall.cause() == CauseKind.FROZEN).toList();
         noteReturns(Episode.only(Episode.Type.BROKER_DOWN, health.episodes()));
         noteReturns(Episode.only(Episode.Type.CONTROLLER_RESTART, quorum));
         for (Episode down : Episode.only(Episode.Type.BROKER_DOWN, health.episodes())) {
@@ -81,12 +83,6 @@ final class Notices {
             .filter(began -> began - time > Thresholds.LONGEST_SESSION).findFirst().orElse(Long.MAX_VALUE);
     }
 
-    /** Whether a broker is known to have run until after a time. */
-    boolean failedAfter(Episode down, long time) {
-        return absence(down).filter(absence -> absence.ending().filter(Ending::isFailure).isPresent() && absence.from() > time)
-            .isPresent();
-    }
-
     /** Whether a replica cannot catch up, because it cannot connect to its leader. */
     boolean isBlocked(Episode outOfSync) {
         return outOfSync.lasts()
@@ -111,23 +107,32 @@ final class Notices {
         List<Episode> ofNodes = episodes.stream().filter(episode -> episode.partition().isEmpty()).toList();
         List<Absence> noticed = ofNodes.stream().filter(episode -> ofNodes.stream().noneMatch(down -> isBrokerOf(down, episode)))
             .flatMap(episode -> absence(episode).stream()).toList();
-        Stream<Absence> unnoticed = standstills.stream()
-            .filter(still -> ofNodes.stream().anyMatch(episode -> haltedQuorum(still, episode)))
-            .filter(still -> noticed.stream().noneMatch(other -> other.node() == still.node() && other.overlaps(still)));
-        return Stream.concat(noticed.stream(), unnoticed).toList();
+        List<Absence> all = new ArrayList<>(noticed);
+        for (Absence still : standstills) {
+            Stream<Absence> known = Stream.concat(all.stream(), downs.getOrDefault(still.node(), new TreeMap<>()).values()
+                .stream().flatMap(down -> absence(down).stream()));
+            if (ofNodes.stream().anyMatch(episode -> haltedQuorum(still, episode)) && known.noneMatch(still::isSameAs)) {
+                all.add(still);
+            }
+        }
+        return Absence.withPowerLoss(all);
     }
 
-    /** Whether the quorum had no leader for just as long as a node stood still. No record can name that node. */
+    /** Whether the quorum had no leader from the moment when a node stood still. No record can name that node. */
     private static boolean haltedQuorum(Absence still, Episode episode) {
         return episode.type() == Episode.Type.NO_QUORUM_LEADER && !episode.lasts()
             && Math.abs(still.from() - episode.began().time()) <= Thresholds.ELECTION
-            && Math.abs(still.notice().back().orElseThrow() - episode.ended().orElseThrow().time()) <= Thresholds.ELECTION;
+            && still.notice().back().orElseThrow() >= episode.ended().orElseThrow().time() - Thresholds.ELECTION;
     }
 
     /** Whether a broker was down for the same event that an episode shows of the controller in its process. */
     boolean isBrokerOf(Episode down, Episode ofController) {
         if (down.type() != Episode.Type.BROKER_DOWN || down.node() != ofController.node()) {
             return false;
+        }
+        Optional<Absence> fault = absence(down).filter(absence -> absence.isFault() && !ofController.isOfBroker());
+        if (fault.isPresent() && absence(ofController).filter(Absence::isFault).isPresent()) {
+            return fault.get().isSameAs(absence(ofController).get());
         }
         long time = ofController.began().time();
         long missedAfter = down.began().time() - time;

@@ -33,6 +33,12 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, onset.refined(other));
     }
 
+    /** It cannot have begun before the node's last sign of life. */
+    Absence notBefore(long alive) {
+        Onset later = alive - onset.time() > NodeStates.SAME_MOMENT_MS ? Onset.at(alive) : onset;
+        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, later);
+    }
+
     Absence as(CauseKind kind) {
         return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, calls, onset);
     }
@@ -64,6 +70,50 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     public boolean lasts() {
         return notice.back().isEmpty();
+    }
+
+    /** Whether the files show a cause that nobody wanted. */
+    public boolean isFault() {
+        return family().isShown() || isStated();
+    }
+
+    /** Its kind, as far as it decides whether two faults are one. A power loss looks like a kill on a node that lost no data. */
+    public CauseKind family() {
+        return switch (blame().kind()) {
+            case POWER_LOSS -> CauseKind.KILLED;
+            case STOPPED -> CauseKind.NOT_SHOWN;
+            default -> blame().kind();
+        };
+    }
+
+    /** Whether a line of its text log states the error with which its process, or a start, failed. */
+    public boolean isStated() {
+        return !failedStarts.isEmpty() && (cause == CauseKind.STOPPED || !cause.isShown())
+            || ending.filter(Ending::isFailure).isPresent();
+    }
+
+    /** Whether both can have begun at the same moment. */
+    public boolean beginsWith(Absence other) {
+        return overlaps(other) && Math.max(workedUntil(), other.workedUntil()) - Math.min(from(),
+            other.from()) <= NodeStates.SAME_MOMENT_MS;
+    }
+
+    /** A node that vanished together with one that lost power has lost it too, even if its disk does not show that. */
+    public static List<Absence> withPowerLoss(List<Absence> all) {
+        List<Absence> powerless = all.stream().filter(absence -> absence.cause == CauseKind.POWER_LOSS).toList();
+        return all.stream().map(absence -> absence.cause == CauseKind.KILLED && !absence.isKilledInShutdown()
+            && powerless.stream().anyMatch(absence::beginsWith) ? absence.as(CauseKind.POWER_LOSS) : absence).toList();
+    }
+
+    /** Whether two detectors have noticed one event. A process ends once, and has one trouble at a time until then. */
+    public boolean isSameAs(Absence other) {
+        if (node() != other.node()) {
+            return false;
+        }
+        if (ending.isPresent() && other.ending.isPresent()) {
+            return ending.equals(other.ending) || lasts() && other.lasts();
+        }
+        return overlaps(other);
     }
 
     public boolean overlaps(Absence other) {
@@ -105,10 +155,15 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.STOPPED && !failedStarts.isEmpty();
     }
 
-    /** Whether a process that vanished went on logging after its term. Then it had lost the lead for another reason. */
+    /** Whether the process worked on after its term. Then it had lost the lead for another reason. */
     boolean outlivedTerm() {
-        return lostTerm.isPresent() && ending.filter(end -> end.kind() == Ending.Kind.VANISHED)
-            .filter(end -> end.at().millis() - lostTerm.get().last() > NodeStates.SAME_MOMENT_MS).isPresent();
+        if (cause == CauseKind.CUT_OFF) {
+            // The others would soon have elected one of themselves.
+            return lostTerm.filter(term -> term.successor().orElseThrow() - term.last() > Absences.FENCED_WITHIN_MS).isPresent();
+        }
+        Optional<Long> worked = ending.map(end -> end.stated().map(LogEvent::first).orElse(end.at()).millis())
+            .or(() -> reported.flatMap(Standstill::of).map(Standstill::from));
+        return lostTerm.isPresent() && worked.orElse(0L) - lostTerm.get().last() > NodeStates.SAME_MOMENT_MS;
     }
 
     /** Whether it was asked to stop, and was not given the time to finish. */
@@ -123,8 +178,17 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** When it began. A line that states a failure outranks every other sign. */
     public long from() {
-        return ending.filter(Ending::isFailure).map(failure -> Math.min(failure.at().millis(), notice.time()))
-            .orElse(onset.time());
+        return ending.filter(Ending::isFailure).map(failure -> failure.at().millis())
+            .map(halt -> notice.isEndOfCopy() ? halt : Math.min(halt, notice.time())).orElse(onset.time());
+    }
+
+    /** The earliest time at which it can have begun. */
+    public long workedUntil() {
+        if (!isMissedLate()) {
+            return from();
+        }
+        long noticedWithin = calls.isPresent() ? Contacts.REPEATED_WITHIN_MS : Absences.FENCED_WITHIN_MS;
+        return ending.map(end -> end.at().millis()).orElse(from() - noticedWithin);
     }
 
     /** For how many milliseconds it stood still; empty unless both ends of that time are known. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
+import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogEvent;
 import kraftaudit.replay.cluster.LogTime;
@@ -28,6 +29,7 @@ public final class Absences {
     private final List<Term> terms;
     private final TextLogs logs;
     private final Map<Integer, Sighting> sightings;
+    private final Contacts contacts;
     private final Stalls stalls;
     private final Onsets onsets;
     private final List<Absence> lostLeads;
@@ -41,7 +43,7 @@ public final class Absences {
         this.terms = List.copyOf(terms);
         this.logs = logs;
         this.sightings = Map.copyOf(sightings);
-        Contacts contacts = new Contacts(logs);
+        contacts = new Contacts(logs);
         stalls = new Stalls(this.terms, logs, contacts, this::whySilent);
         onsets = new Onsets(contacts, this.sightings);
         lostLeads = List.copyOf(findLostLeads());
@@ -109,15 +111,27 @@ public final class Absences {
         for (int i = 1; i < terms.size(); i++) {
             Term lost = terms.get(i - 1);
             Term next = terms.get(i);
-            if (lost.brokeOff() && lost.leader() != next.leader()) {
+            if (lost.brokeOff()) {
                 Notice notice = new Notice(lost.leader(), Notice.Type.LOST_LEAD, new Origin(-1, next.epoch(), next.elected(),
-                    false),
-                    OptionalLong.of(next.elected()));
-                told(notice).map(log -> stalls.ofLeader(Absence.unexplained(notice, Optional.of(lost)), log, next.leader()))
+                    false), OptionalLong.of(next.elected()));
+                told(notice).map(log -> stalls.ofLeader(Absence.unexplained(notice, Optional.of(lost)), log, next))
                     .filter(Absences::isTold).findFirst().ifPresent(found::add);
             }
         }
+        lastLostLead().ifPresent(found::add);
         return found;
+    }
+
+    /** Without a successor, only the notes of {@code collect} show that the log was not copied before the leader resigned. */
+    private Optional<Absence> lastLostLead() {
+        if (terms.isEmpty() || !terms.get(terms.size() - 1).paced()) {
+            return Optional.empty();
+        }
+        Term last = terms.get(terms.size() - 1);
+        long copied = Optional.ofNullable(sightings.get(last.leader())).map(Sighting::noted).orElse(-1L);
+        return logs.ofNode(last.leader()).stream().flatMap(log -> Stalls.lateResignation(last, log).stream())
+            .filter(resigned -> resigned.first().utc().orElse(copied) < copied).findFirst()
+            .map(resigned -> frozen(last.leader(), last.last(), resigned, Optional.of(last)));
     }
 
     private CauseKind whySilent(Term lost) {
@@ -129,25 +143,68 @@ public final class Absences {
             .map(Absence::cause).orElse(CauseKind.NOT_SHOWN);
     }
 
+    /** The text logs that can be held against the metadata log. */
+    private Stream<NodeLog> dated() {
+        return logs.nodes().stream().filter(log -> log.nodeId().isPresent() && log.last().utc().isPresent());
+    }
+
     /** The times when a node's own text log says that it stood still. Nobody misses a controller that only follows. */
-    public List<Absence> standstills(int node) {
-        return logs.ofNode(node).stream().flatMap(log -> log.events().stream()).filter(event -> event.is(Stalls.STOOD_STILL))
-            .flatMap(event -> Standstill.of(event).map(still -> frozen(node, still, event)).stream()).toList();
-    }
-
-    /** Those of all nodes. */
     public List<Absence> standstills() {
-        return logs.nodes().stream().flatMap(log -> log.nodeId().stream().boxed()).distinct()
-            .flatMap(node -> standstills(node).stream()).toList();
+        return dated().flatMap(log -> log.events().stream().filter(event -> event.is(Stalls.STOOD_STILL))
+            .flatMap(event -> Standstill.of(event)
+                .map(still -> frozen(log.nodeId().getAsInt(), still.from(), event, Optional.empty())).stream())).toList();
     }
 
-    private static Absence frozen(int node, Standstill still, LogEvent event) {
-        Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, still.from(), false),
-            OptionalLong.of(event.first().millis()));
-        return Absence.unexplained(notice, Optional.empty()).reportedAs(CauseKind.FROZEN, event).dated(Onset.at(still.from()));
+    /** The times between two processes that served. No record shows those that passed without a quorum. */
+    List<Absence> betweenProcesses() {
+        List<Absence> found = new ArrayList<>();
+        for (NodeLog log : dated().toList()) {
+            List<KafkaProcess> served = log.processes().stream().filter(process -> process.ready().isPresent()).toList();
+            for (int i = 1; i < served.size(); i++) {
+                KafkaProcess next = served.get(i);
+                long time = served.get(i - 1).ending().filter(end -> end.kind() != Ending.Kind.VANISHED).map(Ending::at)
+                    .orElse(next.first()).millis();
+                if (termsBy(time) > 0 && served.get(i - 1).line().file().equals(next.line().file())) {
+                    found.add(explain(new Notice(log.nodeId()
+                        .getAsInt(), Notice.Type.NEW_PROCESS, new Origin(-1, -1, time, false),
+                        next.ready().orElseThrow().utc())));
+                }
+            }
+        }
+        return found;
     }
 
-    /** @param lostLead one of {@link #lostLeads} */
+    /** The times when a node alone failed to reach a leader that wrote on. Nobody misses a controller that only follows. */
+    List<Absence> isolations() {
+        List<Absence> found = new ArrayList<>();
+        for (NodeLog log : dated().toList()) {
+            for (FailedCalls calls : log.failedCalls()) {
+                long from = calls.first().millis();
+                long until = calls.last().millis();
+                Notice notice = new Notice(log.nodeId().getAsInt(), Notice.Type.STALL, new Origin(-1, -1, from, false),
+                    OptionalLong.of(until));
+                boolean wasLed = termsBy(until) > 0 && Contacts.missesLeader(calls, terms.get(termsBy(until) - 1));
+                boolean fetchedSince = sightings.containsKey(notice.node())
+                    && sightings.get(notice.node()).time() > until + Contacts.REPEATED_WITHIN_MS;
+                boolean served = lastServing(log.processes(), from).filter(process -> process.last().millis() > until)
+                    .isPresent();
+                if (wasLed && fetchedSince && served) {
+                    stalls.byNetwork(Absence.unexplained(notice, Optional.empty()), until)
+                        .filter(absence -> absence.cause() == CauseKind.CUT_OFF && !absence.isCausedByLeader())
+                        .ifPresent(found::add);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Absence frozen(int node, long from, LogEvent awake, Optional<Term> lostTerm) {
+        Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, from, false),
+            OptionalLong.of(awake.first().millis()));
+        return Absence.unexplained(notice, lostTerm).reportedAs(CauseKind.FROZEN, awake).dated(Onset.at(from));
+    }
+
+    /** Only a leader that was cut off can be out of reach once its absence is over. */
     public Reachability reach(Absence lostLead) {
         return stalls.reach(lostLead);
     }
@@ -168,7 +225,7 @@ public final class Absences {
             case DIRECTORY_FAILED -> Stalls.around(open.notice(), log, "LOG_DIR_ERROR")
                 .map(event -> open.reportedAs(CauseKind.of(event), event)).orElse(open);
             case NEW_CONTROLLER -> replaced(open, log);
-            case CONTROLLED_SHUTDOWN -> left(open, log);
+            case CONTROLLED_SHUTDOWN, NEW_PROCESS -> left(open, log);
             case FAILURE, DOWN -> leftOrStalled(open, log, open.notice().time());
             case VOTER_BEHIND, END_OF_COPY -> leftOrStalled(open, log, terms.isEmpty() ? 0 : terms.get(terms.size() - 1).last());
         };
@@ -191,7 +248,7 @@ public final class Absences {
         long within = switch (notice.type()) {
             case STALL, FAILURE -> FENCED_WITHIN_MS;
             case NEW_CONTROLLER -> RESTARTED_WITHIN_MS;
-            case CONTROLLED_SHUTDOWN, DOWN, DIRECTORY_FAILED, VOTER_BEHIND, LOST_LEAD, END_OF_COPY -> -1;
+            case CONTROLLED_SHUTDOWN, DOWN, DIRECTORY_FAILED, VOTER_BEHIND, LOST_LEAD, END_OF_COPY, NEW_PROCESS -> -1;
         };
         // The last of these terms is that of the leader who noticed it.
         for (int i = termsBy(notice.time()) - 2; i >= 0 && notice.time() - terms.get(i + 1).elected() <= within; i--) {
@@ -219,8 +276,8 @@ public final class Absences {
         long from = notice.time();
         long until = notice.back().orElse(Long.MAX_VALUE);
         Optional<KafkaProcess> serving = lastServing(log.processes(), from);
-        Optional<Ending> ending = serving.flatMap(KafkaProcess::ending).filter(end -> end.kind() == Ending.Kind.VANISHED
-            ? vanishedAround(serving.get(), notice, log) : isIn(end, from - SLACK_MS, Math.max(until, from + SLACK_MS)));
+        Optional<Ending> ending = serving.flatMap(KafkaProcess::ending).filter(end -> isFollowed(serving.get(), notice, log)
+            || end.kind() != Ending.Kind.VANISHED && isIn(end, from - SLACK_MS, Math.max(until, from + SLACK_MS)));
         long away = ending.map(end -> end.at().millis()).orElse(from);
         List<KafkaProcess> others = log.processes().stream().filter(process -> process != serving.orElse(null)).toList();
         Absence left = ended(open, ending, failures(others, away, until));
@@ -229,9 +286,12 @@ public final class Absences {
     }
 
     /** Its last line can be long before its end, but its successor has to be the process with which the node came back. */
-    private static boolean vanishedAround(KafkaProcess process, Notice notice, NodeLog log) {
+    private static boolean isFollowed(KafkaProcess process, Notice notice, NodeLog log) {
         long latest = notice.back().isPresent() ? notice.back().getAsLong() + SLACK_MS : Long.MAX_VALUE;
-        return process.last().millis() <= notice.time() + SLACK_MS && log.processes().stream().map(KafkaProcess::first)
+        // Without a quorum, a process can go on for long after its last record, and the next one never finishes starting.
+        boolean servedLast = notice.isEndOfCopy() && lastServing(log.processes(), Long.MAX_VALUE).equals(Optional.of(process));
+        boolean isInTime = servedLast || process.last().millis() <= notice.time() + SLACK_MS;
+        return isInTime && log.processes().stream().map(KafkaProcess::first)
             .anyMatch(start -> start.compareTo(process.last()) >= 0 && start.millis() <= latest
                 && start.millis() >= notice.time() - RESTARTED_WITHIN_MS);
     }

@@ -22,6 +22,11 @@ public record Blame(CauseKind kind, List<Integer> nodes) {
         return first(unwanted.isEmpty() ? all : unwanted);
     }
 
+    /** With the nodes of another, if that shows the same kind. */
+    public Blame with(Blame other) {
+        return kind.isShown() ? first(List.of(this, other)) : this;
+    }
+
     /** What lies behind some absences. */
     public static Blame of(List<Absence> absences) {
         return worst(absences.stream().map(Absence::blame).toList());

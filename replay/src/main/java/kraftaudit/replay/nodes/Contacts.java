@@ -23,6 +23,8 @@ final class Contacts {
     private static final long WAKING_MS = 500;
     /** A call that times out this long after a moment was sent after it: the quorum's requests wait for 2 s. */
     static final long SENT_AFTER_MS = 2_500;
+    /** A broker that is out of touch for about this long is fenced. */
+    private static final long ISOLATED_MS = 8_000;
     private static final long SOON_MS = 10_000;
 
     private final List<Call> all;
@@ -64,12 +66,26 @@ final class Contacts {
     }
 
     /** The calls that show a node to be running at a time, and alone in failing to reach the leader of the quorum. */
-    Optional<FailedCalls> isolation(int node, int leader, long time) {
-        if (leader == node || othersMiss(leader, node, time)) {
+    Optional<FailedCalls> isolation(int node, Term term, long time) {
+        int leader = term.leader();
+        if (leader == node) {
             return Optional.empty();
+        }
+        if (othersMiss(leader, node, time)) {
+            // Several nodes can be cut off at once. A leader that stays one is heard by a majority.
+            return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
+                .filter(failed -> missesLeader(failed, term)).findFirst();
         }
         return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
             .filter(failed -> failed.peer() != node && (failed.peer() < 0 || !othersMiss(failed.peer(), node, time))).findFirst();
+    }
+
+    /** Whether fetches failed for long while the leader that they went to wrote on. */
+    static boolean missesLeader(FailedCalls failed, Term term) {
+        long during = Math.min(failed.last().millis(), term.last() - SENT_AFTER_MS) - Math.max(failed.first()
+            .millis(), term.elected());
+        return failed.purpose() == Purpose.QUORUM && failed.peer() == term.leader() && term.paced() && during >= SENT_AFTER_MS
+            && failed.last().millis() - failed.first().millis() >= ISOLATED_MS;
     }
 
     /**
@@ -159,9 +175,14 @@ final class Contacts {
      * The calls that show a leader to be cut off when it resigned, while its successor answered the others: those between the two
      * that were sent soon afterwards and got no answer, or else those of several nodes to the leader until then.
      */
-    Optional<FailedCalls> timeoutsAround(int leader, int successor, long resigned) {
+    Optional<FailedCalls> timeoutsAround(int leader, Term next, long resigned) {
+        int successor = next.leader();
         if (othersMiss(successor, leader, resigned + REPEATED_WITHIN_MS)) {
             return Optional.empty();
+        }
+        if (next.elected() - resigned > SOON_MS) {
+            // It may as well have been the others who were out of reach.
+            return missedByOthers(leader, resigned);
         }
         return all.stream().filter(call -> call.caller() == leader && call.failed().peer() == successor
                 || call.caller() == successor && call.failed().peer() == leader).map(Call::failed)

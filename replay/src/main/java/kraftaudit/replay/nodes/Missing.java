@@ -1,5 +1,6 @@
 package kraftaudit.replay.nodes;
 
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +24,13 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
         return new Blame(CauseKind.NOT_SHOWN, List.of(node));
     }
 
-    /** Its history, which has the other sources too, shows what happened. */
-    record Explained(LogTime since, Absence absence) implements Missing {
+    /** The {@link Chronicle}, which has the other sources too, shows what happened. It can be over. */
+    record Explained(Absence absence) implements Missing {
+        @Override
+        public LogTime since() {
+            return new LogTime(absence.from(), Optional.of(ZoneOffset.UTC));
+        }
+
         @Override
         public Blame blame(int node) {
             return absence.blame();
@@ -56,6 +62,11 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
         TextLogs cluster = new TextLogs(Remedies.onClockOf(log, all).toList(), List.of());
         if (cluster.ofNode(node).stream().anyMatch(other -> other.last().compareTo(log.last()) > 0)) {
             return Optional.empty();
+        }
+        Optional<WrongAddress> address = WrongAddress.of(cluster).stream()
+            .filter(wrong -> wrong.corrected().isEmpty() && log.processes().contains(wrong.process())).findFirst();
+        if (address.isPresent()) {
+            return Optional.of(address.get());
         }
         if (log.current().filter(Missing::serves).isPresent()) {
             // A caller that has never finished starting may have a wrong address.

@@ -100,6 +100,14 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         return failure().or(() -> last.filter(any -> blame().kind() == CauseKind.KILLED));
     }
 
+    /** The fault for which it is away at the end, unless it has another disk since. */
+    Optional<Absence> fault() {
+        if (disk == CauseKind.POWER_LOSS) {
+            return last.map(absence -> absence.cause() == CauseKind.KILLED ? absence.as(disk) : absence);
+        }
+        return last.filter(absence -> !disk.isShown());
+    }
+
     /** Whether its text log ends with a shutdown. */
     public boolean isLeftStopped() {
         return process.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)

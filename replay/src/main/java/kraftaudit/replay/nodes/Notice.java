@@ -28,6 +28,8 @@ public record Notice(int node, Type type, Origin at, OptionalLong back, boolean 
         DIRECTORY_FAILED,
         /** A new process of a controller registered. */
         NEW_CONTROLLER,
+        /** Nothing but the next start in its text log. */
+        NEW_PROCESS,
         /** The log of a voter ends early. */
         VOTER_BEHIND,
         /** The term of a leader broke off. */
@@ -41,9 +43,15 @@ public record Notice(int node, Type type, Origin at, OptionalLong back, boolean 
         return type == Type.CONTROLLED_SHUTDOWN || type == Type.STALL || type == Type.FAILURE || type == Type.DOWN;
     }
 
+    /** Whether only its copy of the metadata log ends there, as it also does when the quorum is lost. */
+    boolean isEndOfCopy() {
+        return type == Type.VOTER_BEHIND || type == Type.END_OF_COPY;
+    }
+
     /** Whether the record was written some time after the node had gone away. */
     boolean isLate() {
-        return type == Type.STALL || type == Type.FAILURE || type == Type.DOWN || type == Type.NEW_CONTROLLER;
+        return type == Type.STALL || type == Type.FAILURE || type == Type.DOWN || type == Type.NEW_CONTROLLER
+            || type == Type.NEW_PROCESS;
     }
 
     long time() {

@@ -2,6 +2,7 @@ package kraftaudit.replay.nodes;
 
 import java.util.Map;
 import java.util.Optional;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.NodeLog;
 
@@ -24,7 +25,14 @@ final class Onsets {
             case CUT_OFF, SLOW_NETWORK -> ofCalls(absence);
             default -> Optional.empty();
         };
-        return onset.map(absence::dated).orElse(absence);
+        Absence dated = onset.map(absence::dated).orElse(absence);
+        boolean fellSilent = absence.cause() == CauseKind.KILLED && !absence.isKilledInShutdown()
+            || absence.cause() == CauseKind.FROZEN && absence.lasts() && !absence.isCausedByLeader();
+        return fellSilent ? dated.notBefore(lastLine(absence, log)) : dated;
+    }
+
+    private static long lastLine(Absence absence, NodeLog log) {
+        return absence.ending().map(Ending::at).orElse(log.last()).millis();
     }
 
     private static Optional<Onset> ofCalls(Absence absence) {

@@ -27,7 +27,7 @@ public enum Reachability {
     }
 
     static Reachability of(Absence absence, List<Term> terms, TextLogs logs, Contacts contacts) {
-        if (absence.cause() != CauseKind.CUT_OFF) {
+        if (absence.cause() != CauseKind.CUT_OFF || absence.lostTerm().isEmpty()) {
             return RESTORED;
         }
         Term lost = absence.lostTerm().orElseThrow();

@@ -51,9 +51,9 @@ final class Stalls {
     }
 
     /** The term of a leader broke off, and the same process noticed that. */
-    Absence ofLeader(Absence open, NodeLog log, int successor) {
+    Absence ofLeader(Absence open, NodeLog log, Term successor) {
         Optional<FailedCalls> timeouts = resignation(open.lostTerm().orElseThrow(), log)
-            .filter(event -> !isStruggle(event.first().millis()))
+            .filter(event -> successor.leader() != open.node() && !isStruggle(event.first().millis()))
             .flatMap(event -> contacts.timeoutsAround(open.node(), successor, event.first().millis()));
         return lateResignation(open, log).or(() -> timeouts.map(calls -> open.shownAs(CauseKind.CUT_OFF, calls))).orElse(open);
     }
@@ -115,7 +115,8 @@ final class Stalls {
             .or(() -> contacts.delay(open.node(), leader, time, isStruggle(time))
                 .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> begun < 2 ? Optional.empty() : stranded(open, terms.get(begun - 2), leader, time))
-            .or(() -> contacts.isolation(open.node(), leader, time).map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
+            .or(() -> contacts.isolation(open.node(), terms.get(begun - 1), time)
+                .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls)));
     }
 
     /** A broker can take longer than its session to give up a leader that has fallen silent. The cause is then that leader's. */
@@ -180,11 +181,20 @@ final class Stalls {
             .filter(event -> event.field(Field.EPOCH).equals(Optional.of(Integer.toString(term.epoch())))).findFirst();
     }
 
-    /** A leader that runs resigns after 1.5 times the timeout for which its followers wait. One that took longer stood still. */
     private static Optional<Absence> lateResignation(Absence open, NodeLog log) {
+        return open.lostTerm().flatMap(term -> lateResignation(term, log)).map(event -> open.reportedAs(CauseKind.FROZEN, event));
+    }
+
+    /**
+     * A leader that runs resigns after the time that it logs, which is 1.5 times the timeout for which its followers wait. One
+     * that took much longer stood still.
+     */
+    static Optional<LogEvent> lateResignation(Term term, NodeLog log) {
         boolean resigns = log.release().filter(release -> !NEVER_RESIGNS.matcher(release).matches()).isPresent();
-        return open.lostTerm().filter(any -> resigns).flatMap(term -> resignation(term, log)
-            .filter(event -> event.first().millis() > term.last() + 2 * (term.successor().orElseThrow() - term.last())))
-            .map(event -> open.reportedAs(CauseKind.FROZEN, event));
+        Optional<Long> patience = log.events().stream().filter(event -> event.is("LEADER_RESIGNED"))
+            .flatMap(event -> event.field(Field.MILLIS).stream()).map(Long::valueOf).max(Long::compare)
+            .or(() -> term.successor().stream().mapToObj(next -> next - term.last()).findFirst());
+        return resignation(term, log)
+            .filter(event -> resigns && patience.isPresent() && event.first().millis() > term.last() + 2 * patience.get());
     }
 }

@@ -21,7 +21,7 @@ public record Standstill(long from, long millis) {
     }
 
     /** Whether a node that was missed at a time can have been missed for this. */
-    boolean explains(long missed) {
+    public boolean explains(long missed) {
         return from <= missed + NodeStates.SAME_MOMENT_MS && missed <= from + millis + NodeStates.SAME_MOMENT_MS;
     }
 }

@@ -8,13 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.Field;
@@ -36,6 +38,7 @@ import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Remedy;
 import kraftaudit.replay.nodes.Standstill;
+import kraftaudit.replay.nodes.Unanswered;
 import kraftaudit.replay.nodes.WrongAddress;
 
 /**
@@ -111,20 +114,24 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
 
     /** The trouble of all nodes, the most urgent first. A missing node stands before the errors that it causes. */
     public static List<LogTrouble> of(TextLogs logs) {
-        return of(logs, new Remedies(logs, OptionalLong.empty()));
+        return of(logs, List.of());
     }
 
-    /** The same, with what other sources show to be over. */
-    public static List<LogTrouble> of(TextLogs logs, Remedies remedies) {
-        return of(logs, remedies, node -> Optional.empty());
-    }
-
-    /** @param absence says why a node is away at the end, if other sources show that */
-    public static List<LogTrouble> of(TextLogs logs, Remedies remedies, Function<NodeLog, Optional<Absence>> absence) {
-        List<LogTrouble> logged = logs.nodes().stream().flatMap(node -> of(node, remedies).stream())
-            .flatMap(trouble -> goesOnElsewhere(trouble.node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
-        List<LogTrouble> all = new ArrayList<>(logged);
-        missing(logs, logged, absence).forEach(all::add);
+    /** @param clusters their chronicles have the faults that no line states, and their metadata shows what has ended an error */
+    public static List<LogTrouble> of(TextLogs logs, List<Analysis> clusters) {
+        Remedies alone = new Remedies(logs, OptionalLong.empty());
+        List<LogTrouble> all = new ArrayList<>();
+        for (NodeLog node : logs.nodes()) {
+            Optional<Analysis> cluster = clusters.stream().filter(one -> one.textLogs().nodes().contains(node)).findFirst();
+            List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
+            List<LogTrouble> logged = of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults).stream()
+                .flatMap(trouble -> goesOnElsewhere(node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
+            all.addAll(logged);
+            // The metadata log can show that a node ran on after the calls to it had failed.
+            unstated(node, logged, faults, logs).stream().filter(missing -> !(missing instanceof Unanswered) || cluster.stream()
+                .allMatch(one -> Histories.of(one).node(node.nodeId().orElseThrow()).unanswered().isPresent()))
+                .forEach(missing -> all.add(of(node, missing)));
+        }
         if (all.stream().noneMatch(LogTrouble::lasts)) {
             for (NodeLog node : logs.nodes()) {
                 byKind(Blockers.failedPreVotes(node))
@@ -135,6 +142,13 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
+    }
+
+    /** Without those after the end of a text log that is out of date. */
+    private static List<Absence> faultsIn(NodeLog node, Analysis cluster) {
+        long until = isOutdated(cluster.cluster(), node) ? node.last().millis() + Absences.SLACK_MS : Long.MAX_VALUE;
+        return Histories.of(cluster).chronicle().faults().stream()
+            .filter(fault -> node.nodeId().equals(OptionalInt.of(fault.node())) && fault.workedUntil() <= until).toList();
     }
 
     /** Whether the same file goes on with the same node in another cluster, because somebody formatted it again. */
@@ -157,23 +171,33 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return !lasts() && kind != Kind.TRUNCATED && !diskInDoubt;
     }
 
-    /** Without the nodes whose own logs say why they do not work. */
-    private static Stream<LogTrouble> missing(TextLogs logs, List<LogTrouble> logged,
-                                              Function<NodeLog, Optional<Absence>> absence) {
-        List<LogTrouble> fatal = logged.stream().filter(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED)
-            .toList();
-        List<WrongAddress> addresses = WrongAddress.of(logs).stream().filter(wrong -> wrong.corrected().isEmpty()).toList();
-        List<LogTrouble> found = new ArrayList<>();
-        for (NodeLog node : logs.nodes()) {
-            if (fatal.stream().noneMatch(trouble -> trouble.node == node)) {
-                absence.apply(node).<Missing>map(known -> new Missing.Explained(node.last(), known))
-                    .or(() -> addresses.stream().filter(wrong -> node.processes().contains(wrong.process())).findFirst())
-                    .or(() -> Missing.of(node, logs))
-                    .ifPresent(missing -> found.add(new LogTrouble(Kind.ONGOING, node, List.of(), List.of(),
-                        missing.blame(node.nodeId().orElseThrow()), Optional.empty(), Optional.of(missing))));
-            }
+    /** What happened to a node beyond the trouble that its own lines state. */
+    private static List<Missing> unstated(NodeLog node, List<LogTrouble> logged, List<Absence> faults, TextLogs logs) {
+        List<Missing> found = faults.stream()
+            .filter(fault -> !fault.isStated() && logged.stream().noneMatch(trouble -> trouble.tells(fault)))
+            .map(Missing.Explained::new).collect(Collectors.toList());
+        boolean isExplained = faults.stream().anyMatch(Absence::lasts)
+            || logged.stream().anyMatch(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED);
+        if (!isExplained) {
+            Missing.of(node, logs).ifPresent(found::add);
         }
-        return found.stream();
+        return found;
+    }
+
+    private static LogTrouble of(NodeLog node, Missing missing) {
+        boolean isOver = missing instanceof Missing.Explained known && !known.absence().lasts();
+        return new LogTrouble(isOver ? Kind.SURVIVED : Kind.ONGOING, node, List.of(), List.of(),
+            missing.blame(node.nodeId().orElseThrow()), Optional.empty(), Optional.of(missing));
+    }
+
+    /** Whether its lines show a fault. */
+    public boolean tells(Absence fault) {
+        if (!node.nodeId().equals(OptionalInt.of(fault.node()))) {
+            return false;
+        }
+        return fault.ending().filter(endings::contains).isPresent() || !Collections.disjoint(fault.failedStarts(), endings)
+            || fault.reported().filter(events::contains).isPresent()
+            || fault.cause() == CauseKind.FROZEN && standstills().stream().anyMatch(still -> still.explains(fault.from()));
     }
 
     /** The starts that found another disk than a complete shutdown had left. */
@@ -226,7 +250,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return of(new TextLogs(List.of(node), List.of()));
     }
 
-    private static List<LogTrouble> of(NodeLog node, Remedies remedies) {
+    private static List<LogTrouble> of(NodeLog node, Remedies remedies, List<Absence> faults) {
         List<LogTrouble> found = new ArrayList<>(failures(node));
         found.addAll(misdirectedStarts(node));
         found.addAll(restoredDisks(node));
@@ -253,7 +277,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             found.addAll(recent(node, remedies));
         }
         List<Ending> vanished = node.processes().stream().flatMap(process -> process.ending().stream())
-            .filter(ending -> ending.kind() == Ending.Kind.VANISHED).toList();
+            .filter(ending -> ending.kind() == Ending.Kind.VANISHED)
+            .filter(ending -> faults.stream().noneMatch(fault -> fault.lasts() && fault.ending().equals(Optional.of(ending))))
+            .toList();
         if (!vanished.isEmpty()) {
             found.add(new LogTrouble(Kind.VANISHED, node, vanished, List.of()));
         }

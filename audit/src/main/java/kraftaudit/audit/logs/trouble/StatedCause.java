@@ -38,8 +38,13 @@ public record StatedCause(int node, LogTime time, String summary, LogLine line) 
         return causes;
     }
 
-    /** The first start that failed while a node was away. */
-    public static Optional<StatedCause> failedStart(Absence absence) {
+    /** The error with which its process halted, or else the first start that failed. */
+    public static Optional<StatedCause> error(Absence absence) {
+        return absence.ending().filter(Ending::isFailure).map(halt -> of(absence.node(), halt, ""))
+            .or(() -> failedStart(absence).filter(any -> absence.isStated()));
+    }
+
+    private static Optional<StatedCause> failedStart(Absence absence) {
         List<Ending> failed = absence.failedStarts();
         String more = failed.size() < 2 ? "" : "; " + English.count(failed.size() - 1L, "more start") + " failed";
         return failed.stream().findFirst().map(first -> of(absence.node(), first, more));

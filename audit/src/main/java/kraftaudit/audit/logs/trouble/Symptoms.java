@@ -16,7 +16,7 @@ public record Symptoms(Set<Integer> away) {
     /** For the nodes that the text logs alone show to be down or missing. */
     public static Symptoms of(List<LogTrouble> troubles) {
         return new Symptoms(troubles.stream()
-            .filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN || trouble.missing().isPresent())
+            .filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN || trouble.missing().isPresent() && trouble.lasts())
             .flatMap(trouble -> trouble.node().nodeId().stream().boxed()).collect(Collectors.toSet()));
     }
 

@@ -1,0 +1,70 @@
+package kraftaudit.audit.nodes;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
+import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.QuorumAtEnd;
+
+/** Says which diagnosis each node belongs to that is away at the end. */
+public final class AwayAtEnd {
+    private final Analysis analysis;
+    private final Histories histories;
+    private final QuorumAtEnd quorum;
+    /** The fault with which the quorum was lost. No record can show it, because none was written afterwards. */
+    private final Optional<Absence> lastStraw;
+
+    public AwayAtEnd(Analysis analysis) {
+        this.analysis = analysis;
+        histories = Histories.of(analysis);
+        quorum = QuorumSigns.atEnd(analysis);
+        lastStraw = histories.chronicle().unrecorded().stream().filter(Absence::lasts)
+            .filter(fault -> quorum.down().contains(fault.node()) || quorum.silent().contains(fault.node()))
+            .min(Comparator.comparingLong(fault -> Math.abs(fault.from() - analysis.last().timestamp())));
+    }
+
+    /** Whether a node that is down with the quorum is part of that event, and has no fault of its own before or beside it. */
+    public boolean isPartOfLoss(int node) {
+        Optional<Absence> fault = histories.chronicle().lasting(node);
+        if (lastStraw.isEmpty() || fault.isEmpty()) {
+            return true;
+        }
+        return incidents(node).isEmpty() && fault.get().family() == lastStraw.get().family();
+    }
+
+    /** The faults with which the quorum was lost. */
+    public List<Absence> faultsInLoss() {
+        return histories.chronicle().unrecorded().stream()
+            .filter(fault -> lastStraw.isPresent() && fault.lasts() && isPartOfLoss(fault.node())).toList();
+    }
+
+    /** Those of some nodes that are part of the quorum's loss, and all others that have the same fault. */
+    public List<Integer> inLoss(List<Integer> down) {
+        return Stream.concat(down.stream().filter(this::isPartOfLoss), faultsInLoss().stream().map(Absence::node)).distinct()
+            .toList();
+    }
+
+    /** The incidents for which a node is still away. */
+    public List<RootCause> incidents(int node) {
+        return analysis.unplanned().stream()
+            .filter(incident -> incident.absences().stream().anyMatch(absence -> absence.node() == node && absence.lasts()))
+            .map(RootCause::of).toList();
+    }
+
+    /** What else reports that a node is away. */
+    public List<RootCause> of(int node) {
+        List<RootCause> roots = new ArrayList<>();
+        boolean isLost = quorum.hasNoLeader() && !quorum.electionsFail() || QuorumEnd.of(analysis) == QuorumEnd.DESERTED;
+        if (isLost && inLoss(quorum.down()).contains(node)) {
+            roots.add(RootCause.Shared.NODES_DOWN);
+        }
+        roots.addAll(incidents(node));
+        return roots;
+    }
+}

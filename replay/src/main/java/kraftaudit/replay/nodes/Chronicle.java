@@ -1,0 +1,53 @@
+package kraftaudit.replay.nodes;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The one list of a cluster's faults, from which all commands select. A fault is an {@link Absence} with a cause that nobody
+ * wanted. Several detectors can notice the same one, and then the first of them counts.
+ */
+public final class Chronicle {
+    private final List<Absence> recorded;
+    private final List<Absence> unrecorded;
+
+    /**
+     * @param recorded the absences in the incidents of the metadata log
+     * @param routine  those that pass for routine there
+     * @param nodes    the histories of the nodes that have text logs
+     */
+    public Chronicle(List<Absence> recorded, List<Absence> routine, Absences detected, List<NodeHistory> nodes) {
+        this.recorded = List.copyOf(recorded);
+        List<Absence> all = new ArrayList<>(recorded);
+        List<Absence> atEnd = nodes.stream().flatMap(node -> node.fault().stream()).toList();
+        for (List<Absence> noticed : List.of(routine, detected.lostLeads(), atEnd, detected.betweenProcesses(),
+            detected.standstills(), detected.isolations())) {
+            for (Absence absence : noticed) {
+                if (absence.isFault() && all.stream().filter(Absence::isFault).noneMatch(absence::isSameAs)) {
+                    all.add(absence);
+                }
+            }
+        }
+        unrecorded = Absence.withPowerLoss(all).stream().skip(recorded.size()).sorted(Comparator.comparingLong(Absence::from))
+            .toList();
+    }
+
+    /** A broker that lost contact with a failed leader has no fault of its own. */
+    public List<Absence> faults() {
+        return Stream.concat(recorded.stream(), unrecorded.stream())
+            .filter(absence -> absence.isFault() && !absence.isCausedByLeader()).toList();
+    }
+
+    /** The faults that are in no incident, in the order of time. */
+    public List<Absence> unrecorded() {
+        return unrecorded;
+    }
+
+    /** The fault for which a node is away at the end. */
+    public Optional<Absence> lasting(int node) {
+        return faults().stream().filter(fault -> fault.node() == node && fault.lasts()).findFirst();
+    }
+}
