@@ -59,7 +59,13 @@ is_directory() {
 # locate NODE CLUSTER_ID DIRECTORY_ID PATH prints the log directory that was copied, if it is on this machine.
 # Whoever sets DATA for fix.sh may be practising on a copy, so the original path does not count then.
 locate() {
-  { echo "${DATA:-}"; [ -z "$3" ] || configured_directories; [ -n "${FIX:+${DATA:-}}" ] || echo "$4"; } | while IFS= read -r dir; do
+  {
+    # Without directory ids, only its path tells a node's second log directory from the first.
+    [ -z "${data_from_config:-}" ] || configured_directories | grep -xF -e "${4%/}" -e "${4%/}/" || :
+    echo "${DATA:-}"
+    [ -z "$3" ] || configured_directories
+    [ -n "${FIX:+${DATA:-}}" ] || echo "$4"
+  } | while IFS= read -r dir; do
     if is_directory "$dir" "$1" "$2" "$3"; then echo "$dir"; break; fi
   done
 }

@@ -4,6 +4,7 @@ recovery() {
   cluster=$1 new_epoch=$2
   shift 2
   [ -r "${CONFIG:-}" ] || no 'set CONFIG to the server.properties of this node'
+  [ -n "${DATA:-}" ] || data_from_config=yes
   DATA=${DATA:-$(configured_directories | grep . | head -n 1)}
   node=$(node_id "$CONFIG")
   # A config provider can supply the id, and then only the log directory has it.
