@@ -81,7 +81,7 @@ final class CopySigns {
         signs.put(Sign.SOME_DISK_CLOSED, node.disks().stream().anyMatch(Disk::stoppedInOrder));
         signs.put(Sign.ALL_DISKS_CLOSED, node.disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
             .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(disk -> wasClosed(disk, copy, cluster, registration)));
-        signs.put(Sign.NEW_DISKS, copy.blank());
+        signs.put(Sign.NEW_DISKS, copy.blank() || hasOneNewDisk(copy, registration));
         signs.put(Sign.UNFORMATTED, copy.isUnformatted());
         signs.put(Sign.IN_LAST_EPOCH,
             history.map(own -> own.held().lastEpoch()).equals(cluster.main().map(main -> main.held().lastEpoch())));
@@ -96,6 +96,20 @@ final class CopySigns {
         signs.values().removeIf(present -> !present);
         return new NodeSigns(copy.id(), copy.phase(), signs.keySet(), node.lastTime(), lastNote, lastStart(logs, copy.id()),
             () -> lostWrites.test(copy));
+    }
+
+    /** A broker that runs has registered each of its log directories, and has written to it. */
+    private static boolean hasOneNewDisk(BrokerCopy copy, Optional<Entity> registration) {
+        NodeCopy node = copy.node();
+        if (registration.isEmpty() || node.disks().stream().noneMatch(Disk::servedBroker)) {
+            return false;
+        }
+        List<String> registered = registration.get().value("logDirs") instanceof Value.Names ids ? ids.names() : List.of();
+        return node.disks().stream()
+            .filter(disk -> disk.meta().isPresent() && !disk.servedBroker() && !disk.hasMetadataLog())
+            .filter(disk -> !node.isOutsideLogDirs(disk))
+            .anyMatch(disk -> registered.isEmpty() ? copy.metadataEnd() == 0
+                : disk.id().filter(id -> !registered.contains(id.toString())).isPresent());
     }
 
     /**

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.replay.crash.RepairBatch;
@@ -30,6 +31,14 @@ class UnseenSourcesTest {
         RepairBatch batch = Planned.stopped(Planned.unpack(capture, folder)).batch();
         assertEquals(Set.of("orders"), batch.topics());
         assertFalse(batch.elections().get("orders-0").isr().contains(3));
+    }
+
+    @Test
+    void aBrokerWithOneNewDiskOfTwoIsDownAndDoesNotLead() throws Exception {
+        Planned planned = Planned.of(Planned.unpack("one-of-two-disks-new", folder));
+        assertEquals(List.of(1, 11, 12, 13), planned.nodes(Type.START));
+        assertEquals(List.of(false, false), Stream.of("orders-0", "orders-2")
+            .map(name -> planned.batch().elections().get(name).isr().contains(11)).toList());
     }
 
     /** With that file, Kafka would load the torn log as it is. */

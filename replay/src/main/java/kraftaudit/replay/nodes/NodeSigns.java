@@ -34,7 +34,7 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         SOME_DISK_CLOSED,
         /** Kafka counts a shutdown as clean only if every log directory says so. */
         ALL_DISKS_CLOSED,
-        /** Its disks were replaced by newly formatted ones. */
+        /** At least one of its disks was replaced by a newly formatted one. */
         NEW_DISKS,
         UNFORMATTED,
         /** Its broker registered after the end of its own metadata log. */
