@@ -130,7 +130,8 @@ final class CopySigns {
             .filter(registered -> registered.brokerId() == copy.id())
             .flatMap(registered -> Stream.ofNullable(registered.features().get(LogState.METADATA_VERSION)))
             .map(VersionRange::max).reduce((earlier, later) -> later).orElse(Integer.MAX_VALUE);
-        return level <= WRITES_NO_EPOCH && (level > ALWAYS_WRITES_FILE || copy.phase() == Broker.Phase.SHUT_DOWN);
+        boolean isCredible = level > ALWAYS_WRITES_FILE && disk.isClosed();
+        return level <= WRITES_NO_EPOCH && (isCredible || copy.phase() == Broker.Phase.SHUT_DOWN);
     }
 
     private static boolean wasActiveLater(NodeCopy node, HeldOffsets log, Entity broker) {
