@@ -3,7 +3,6 @@ package kraftaudit.audit.cli;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import kraftaudit.audit.process.Preloader;
 import kraftaudit.audit.process.StandardOutput;
 
 /** Entry point of the command line: the only place that knows the process's streams and ends it. */

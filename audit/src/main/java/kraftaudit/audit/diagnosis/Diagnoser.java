@@ -120,7 +120,9 @@ public final class Diagnoser {
     private static boolean mayLeaveTransactionOpen(Group group) {
         Assessment lead = group.lead();
         boolean electedUncleanly = lead.rootCause() instanceof RootCause.LossIn part && !part.incident().unclean().isEmpty();
-        boolean mayHaveLost = electedUncleanly || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty();
+        boolean wentOnUnrepaired = lead.rootCause() == Shared.OVERTAKEN_REPAIR;
+        boolean mayHaveLost = electedUncleanly || wentOnUnrepaired
+            || lead.urgency() == Urgency.LOST && !lead.partitions().isEmpty();
         return mayHaveLost && group.cluster().flatMap(cluster -> cluster.analysis().end())
             .flatMap(end -> end.topic("__transaction_state")).isPresent();
     }

@@ -1,4 +1,4 @@
-package kraftaudit.audit.process;
+package kraftaudit.audit.cli;
 
 import java.util.HashSet;
 import java.util.List;
@@ -9,7 +9,7 @@ import kraftaudit.reader.record.Schemas;
  * Most of a short run is spent setting up, on one processor. While the arguments are parsed, this thread prepares the record
  * layouts and the rules. It changes no result.
  */
-public final class Preloader extends Thread {
+final class Preloader extends Thread {
     /** The keys of the records that nearly every log has. */
     private static final int[] USUAL_RECORDS = {-3, -6, -7, -4, -5, 23, 12, 24, 20, 27, 0, 17, 4, 2, 3, 5};
 
@@ -19,7 +19,7 @@ public final class Preloader extends Thread {
     }
 
     /** Starts if the command will need both, and a second processor is there. */
-    public static void startIfUseful(String[] args) {
+    static void startIfUseful(String[] args) {
         if (args.length > 1 && List.of("audit", "incidents").contains(args[0])
             && Runtime.getRuntime().availableProcessors() > 1) {
             new Preloader().start();
