@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 
 /** Puts tasks together with the shell functions that they call. */
 public final class Script {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 
 /**
  * What the columns of a case folder's CSV files mean. The resource {@code columns.txt} has a section for each table; a column

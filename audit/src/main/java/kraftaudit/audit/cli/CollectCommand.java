@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Script;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 import kraftaudit.audit.process.StandardOutput;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.settings.Shape;

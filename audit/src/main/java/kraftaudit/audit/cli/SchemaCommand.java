@@ -2,7 +2,7 @@ package kraftaudit.audit.cli;
 
 import java.util.Set;
 import java.util.concurrent.Callable;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.shell.Suggestions;
 import picocli.CommandLine.Command;

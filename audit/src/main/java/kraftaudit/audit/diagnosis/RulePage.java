@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import kraftaudit.audit.Rule;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 
 /**
  * The page of a rule. It gives the words for findings that bring no assessment of their own.

@@ -3,7 +3,7 @@ package kraftaudit.audit.report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;

@@ -1,7 +1,7 @@
 package kraftaudit.audit.report;
 
 import java.util.List;
-import kraftaudit.audit.process.Bundled;
+import kraftaudit.audit.bundled.Bundled;
 
 /** The product's name and version, as the build knows it. */
 public record Product(String name, String version) {

@@ -76,7 +76,8 @@ record CrashedFolders(List<PartitionFolder> folders, Map<String, RecoveredLog> l
             epoch = folder.epochs().stream().filter(noted -> noted.startOffset() < log.end()).mapToInt(LeaderEpochs.Start::epoch)
                 .max().orElse(-1);
         }
-        Stream<Flaw> others = folder.flaws().stream().filter(flaw -> !SETTLED_BY_RECOVERY.contains(flaw.type()));
+        Stream<Flaw> others = folder.flaws().stream()
+            .filter(flaw -> flaw.type() != Flaw.Type.TORN && flaw.type() != Flaw.Type.BAD_HEADER);
         Stream<Flaw> hole = log.hole().stream()
             .map(found -> new Flaw(Flaw.Type.HOLE, SegmentHeaders.name(found.segment(), ".log"), found.position()));
         return with(folder, new Extent(start, log.end(), true, epoch), Stream.concat(others, hole));

@@ -1,4 +1,4 @@
-package kraftaudit.audit.process;
+package kraftaudit.audit.bundled;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,0 +1,2 @@
+/** Reads the texts that are packed into the jar. */
+package kraftaudit.audit.bundled;
