@@ -6,23 +6,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Injects faults into real clusters, and captures them before, during and after the trouble. {@link CauseScore} judges the
- * answers. {@code samples/harness/cause-benchmark} runs both.
+ * Injects faults into real clusters, and captures them before, during and after the trouble. {@link FaultScore} and
+ * {@link CauseScore} judge the answers. {@code samples/harness/cause-benchmark} runs all three.
  */
 public final class CauseBenchmark {
-    /** That many seeds, from a multiple of it on, have every fault once. */
-    private static final int ROUND = (Injection.CURABLE.size() + Injection.LASTING.size() + 1) / 2;
     /** Trouble is captured twice, because some signs take time to appear. */
     private static final int LATER_MS = 3_000;
     /** How often a seed is tried if its cluster is in trouble before the first fault. */
@@ -33,10 +29,6 @@ public final class CauseBenchmark {
     private final Path prefix;
     private final List<Truth.Injected> injected = new ArrayList<>();
     private int captures;
-
-    /** @param together whether the second fault strikes while the first one lasts */
-    private record Script(List<Injection> faults, boolean together) {
-    }
 
     private CauseBenchmark(Testbed bed, String release, Path prefix) {
         this.bed = bed;
@@ -51,11 +43,7 @@ public final class CauseBenchmark {
             Installation.of(args[5], args[6], folder.resolve("work/" + args[5])));
         for (String number : List.of(args).subList(7, args.length)) {
             int seed = Integer.parseInt(number);
-            Script script = switch (args[2]) {
-                case "further" -> new Script(furtherFault(seed), false);
-                case "together" -> new Script(pair(seed), true);
-                default -> new Script(faults(seed), false);
-            };
+            Script script = Script.of(args[2], seed);
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 if (play(releases.get(seed % 2), script, seed, folder, Integer.parseInt(args[1]))) {
                     break;
@@ -65,30 +53,11 @@ public final class CauseBenchmark {
         System.exit(0);
     }
 
-    /** Two seeds in a row have the same fault, one for each release. */
-    private static List<Injection> furtherFault(int seed) {
-        return List.of(Injection.FURTHER.get(seed / 2 % Injection.FURTHER.size()));
-    }
-
-    /** Any 72 seeds in a row have every pair once, and fewer seeds have a mixture. */
-    private static List<Injection> pair(int seed) {
-        int first = seed % Injection.SURVIVABLE.size();
-        int second = (seed + 2 * first + first / 4) % Injection.ON_TOP.size();
-        return List.of(Injection.SURVIVABLE.get(first), Injection.ON_TOP.get(second));
-    }
-
-    private static List<Injection> faults(int seed) {
-        List<Injection> all = new ArrayList<>(Injection.CURABLE);
-        Collections.shuffle(all, new Random(new SplittableRandom(seed / ROUND).nextLong()));
-        all.addAll(Injection.LASTING);
-        return IntStream.of(seed % ROUND, seed % ROUND + ROUND).filter(i -> i < all.size()).mapToObj(all::get).toList();
-    }
-
     /** Returns false if the run was dropped. */
     private static boolean play(Installation kafka, Script script, int seed, Path folder, int port) throws IOException {
-        List<Injection> faults = script.faults();
         Instant begun = Instant.now();
-        Set<Testbed.Need> needs = faults.stream().flatMap(fault -> fault.needs.stream()).collect(Collectors.toSet());
+        Set<Testbed.Need> needs = script.faults().stream().flatMap(fault -> fault.needs.stream())
+            .collect(Collectors.toSet());
         Path work = Files.createTempDirectory(folder.resolve("work"), seed + "-");
         String outcome;
         boolean kept = true;
@@ -98,78 +67,78 @@ public final class CauseBenchmark {
         } catch (Exception failure) {
             outcome = "broken off: " + failure;
         }
-        System.out.printf("seed %d, %s, %s, %d s: %s%n", seed, kafka.version(), faults,
+        System.out.printf("seed %d, %s, %s, %d s: %s%n", seed, kafka.version(), script.acts(),
             Duration.between(begun, Instant.now()).toSeconds(), outcome);
         return kept;
     }
 
     private boolean run(Script script) throws Exception {
         bed.begin();
-        capture(Truth.Phase.HEALTHY);
+        capture();
         routine();
-        capture(Truth.Phase.HEALTHY);
+        capture();
         if (!bed.hasBeenCalm()) {
             for (int i = 0; i < captures; i++) {
                 Files.move(Path.of(prefix + "-" + i), bed.machines.work().resolve("dropped-" + i));
             }
             return false;
         }
-        if (script.together()) {
-            together(script.faults().get(0), script.faults().get(1));
-        } else {
-            inTurn(script.faults());
+        for (List<Injection> act : script.acts()) {
+            if (script.repeats() && Injection.REPEATABLE.contains(act.get(0)) && bed.random().nextInt(5) == 0) {
+                cure(List.of(inject(act.get(0))));
+                bed.clients.awaitWrites(Clients.partitions().get(0));
+            }
+            perform(act);
         }
         return true;
     }
 
-    private void inTurn(List<Injection> faults) throws Exception {
-        for (Injection fault : faults) {
-            if (Injection.REPEATABLE.contains(fault) && bed.random().nextInt(5) == 0) {
-                inject(fault, List.of()).cure().apply();
-                bed.clients.awaitWrites(Clients.partitions().get(0));
-            }
-            Saboteur.Damage damage = inject(fault, List.of());
-            capture(Truth.Phase.DURING);
-            Thread.sleep(LATER_MS);
-            capture(Truth.Phase.DURING);
-            if (!Injection.LASTING.contains(fault)) {
-                damage.cure().apply();
-                captureCured();
-            }
+    private void perform(List<Injection> act) throws Exception {
+        List<Saboteur.Cure> cures = new ArrayList<>();
+        for (Injection fault : act) {
+            cures.add(inject(fault));
         }
-    }
-
-    private void together(Injection first, Injection second) throws Exception {
-        Saboteur.Damage earlier = inject(first, List.of());
-        Saboteur.Damage later = inject(second, earlier.rounds().get(0));
-        capture(Truth.Phase.DURING_BOTH);
+        capture();
         Thread.sleep(LATER_MS);
-        capture(Truth.Phase.DURING_BOTH);
-        // Each cure waits until the cluster is whole, which takes the other one.
-        FutureTask<Void> beside = new FutureTask<>(() -> {
-            later.cure().apply();
-            return null;
-        });
-        new Thread(beside).start();
-        earlier.cure().apply();
-        beside.get();
-        captureCured();
-    }
-
-    private void captureCured() throws Exception {
-        bed.electPreferredLeaders();
-        bed.clients.awaitWrites(Clients.partitions().get(0));
-        bed.clients.awaitInSync();
-        capture(Truth.Phase.AFTER);
-    }
-
-    private Saboteur.Damage inject(Injection fault, List<Integer> spared) throws Exception {
-        String time = Instant.now().toString();
-        Saboteur.Damage damage = fault.method.inject(new Saboteur(bed, spared));
-        for (List<Integer> nodes : damage.rounds()) {
-            injected.add(new Truth.Injected(fault.name(), fault.kind, nodes, time));
+        capture();
+        if (!Injection.LASTING.contains(act.get(0))) {
+            cure(cures);
+            bed.electPreferredLeaders();
+            bed.clients.awaitWrites(Clients.partitions().get(0));
+            bed.clients.awaitInSync();
+            capture();
         }
-        return damage;
+    }
+
+    /** Each cure waits until the cluster is whole, which takes the others. */
+    private void cure(List<Saboteur.Cure> cures) throws Exception {
+        List<FutureTask<Void>> running = new ArrayList<>();
+        for (Saboteur.Cure cure : cures) {
+            FutureTask<Void> task = new FutureTask<>(() -> {
+                cure.apply();
+                return null;
+            });
+            new Thread(task).start();
+            running.add(task);
+        }
+        for (FutureTask<Void> task : running) {
+            task.get();
+        }
+        injected.replaceAll(Truth.Injected::cured);
+    }
+
+    /** It spares the brokers that have a fault already. */
+    private Saboteur.Cure inject(Injection fault) throws Exception {
+        List<Integer> spared = injected.stream().filter(Truth.Injected::lasts).flatMap(one -> one.nodes().stream()).toList();
+        long begun = System.currentTimeMillis();
+        Saboteur.Damage damage = fault.method.inject(new Saboteur(bed, spared));
+        long shown = System.currentTimeMillis();
+        for (Saboteur.Round round : damage.rounds()) {
+            boolean lasts = round == damage.rounds().get(damage.rounds().size() - 1);
+            injected.add(new Truth.Injected(fault.name(), fault.kind, round.nodes(), fault.isSudden() ? round.at() : begun,
+                fault.isSudden() ? round.at() : shown, lasts));
+        }
+        return damage.cure();
     }
 
     /** Work that must raise no alarm. */
@@ -194,7 +163,7 @@ public final class CauseBenchmark {
         }
     }
 
-    private void capture(Truth.Phase phase) throws Exception {
-        bed.capture(Path.of(prefix + "-" + captures++), release, phase, List.copyOf(injected));
+    private void capture() throws Exception {
+        bed.capture(Path.of(prefix + "-" + captures++), release, List.copyOf(injected));
     }
 }

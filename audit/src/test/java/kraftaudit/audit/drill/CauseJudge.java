@@ -1,7 +1,6 @@
 package kraftaudit.audit.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +11,6 @@ import kraftaudit.audit.drill.Truth.Injected;
 /** Compares the diagnoses of one capture with what was injected. It knows nothing of the product but its JSON. */
 record CauseJudge(Truth truth, List<Said> diagnoses) {
     private static final Set<String> LASTING = Set.of("ACT_NOW", "DOWN", "AT_RISK");
-    /** These strike at the moment that the truth notes. Other faults take a restart, or some writes, to show. */
-    private static final Set<String> SUDDEN = Set.of("KILLED", "FROZEN", "CUT_OFF", "POWER_LOSS");
     private static final long TOLERANCE_MS = 3_000;
 
     /** One diagnosis. */
@@ -68,18 +65,16 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
             || !same.isEmpty() && same.stream().flatMap(fault -> fault.nodes().stream()).toList().containsAll(said.nodes());
     }
 
-    /** Whether the first diagnosis is right about a sudden fault, but gives a time at which none of its kind struck. */
+    /** Whether the first diagnosis is right about a fault, but gives a time at which none of its kind struck. */
     boolean isMisdated() {
-        if (mark() != Mark.RIGHT || !SUDDEN.contains(diagnoses.get(0).kind()) || diagnoses.get(0).time().isEmpty()) {
+        if (mark() != Mark.RIGHT || diagnoses.get(0).time().isEmpty()) {
             return false;
         }
         Said first = diagnoses.get(0);
-        List<Instant> times = truth.faults().stream().filter(fault -> fault.kind().equals(first.kind()))
-            .map(fault -> Instant.parse(fault.time())).toList();
-        // Of a fault with several rounds, the truth only has the time of the first.
-        boolean mayBeLater = Set.copyOf(times).size() < times.size() || first.summary().contains("or before");
-        return times.stream().mapToLong(time -> Duration.between(time, first.time().get()).toMillis())
-            .noneMatch(late -> late >= -TOLERANCE_MS && (mayBeLater || late <= TOLERANCE_MS));
+        long time = first.time().get().toEpochMilli();
+        boolean mayBeLater = first.summary().contains("or before");
+        return truth.faults().stream().filter(fault -> fault.kind().equals(first.kind()))
+            .noneMatch(fault -> time >= fault.earliest() - TOLERANCE_MS && (mayBeLater || time <= fault.latest() + TOLERANCE_MS));
     }
 
     /** Trouble lasts, and no diagnosis says that any does. Doubt is not enough. */
@@ -94,17 +89,21 @@ record CauseJudge(Truth truth, List<Said> diagnoses) {
 
     /** Before any fault, nothing may be reported but doubt. After the cure, nothing may be said to last. */
     boolean isFalseAlarm() {
-        return diagnoses.stream().anyMatch(said -> switch (truth.phase()) {
-            case HEALTHY -> !said.urgency().equals("UNCERTAIN");
-            case DURING, DURING_BOTH -> false;
-            case AFTER -> LASTING.contains(said.urgency());
-        });
+        if (truth.faults().isEmpty()) {
+            return diagnoses.stream().anyMatch(said -> !said.urgency().equals("UNCERTAIN"));
+        }
+        return truth.lasting().isEmpty() && diagnoses.stream().anyMatch(said -> LASTING.contains(said.urgency()));
     }
 
     /** The diagnoses that name a cause which did not happen at those nodes. */
     List<Said> contradictions() {
         return diagnoses.stream().filter(said -> said.namesCause() && !fitsFaults(said))
             .filter(said -> !(said.kind().equals("STOPPED") && truth.stopped().containsAll(said.nodes())))
-            .filter(said -> !(said.kind().equals("KILLED") && truth.killed().containsAll(said.nodes()))).toList();
+            .filter(said -> !(said.kind().equals("KILLED") && said.nodes().stream().allMatch(this::wasKilled))).toList();
+    }
+
+    private boolean wasKilled(int node) {
+        return truth.hung().contains(node) || truth.faults().stream()
+            .anyMatch(fault -> List.of("KILLED", "POWER_LOSS").contains(fault.kind()) && fault.nodes().contains(node));
     }
 }

@@ -1,7 +1,6 @@
 package kraftaudit.audit.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ public final class CauseScore {
     public static void main(String[] args) throws IOException {
         CauseScore score = new CauseScore();
         for (Path capture : Stream.of(args).map(Path::of).filter(folder -> Files.exists(folder.resolve(Truth.FILE))).toList()) {
-            Truth truth = new ObjectMapper().readValue(capture.resolve(Truth.FILE).toFile(), Truth.class);
+            Truth truth = Truth.of(capture);
             for (Sources sources : Sources.values()) {
                 String command = sources == Sources.TEXT_LOGS ? "logs" : "audit";
                 score.add(capture, sources, truth, Operator.ask(command, part(capture, sources).toString()));
@@ -86,7 +85,7 @@ public final class CauseScore {
 
     private void add(Path capture, Sources sources, Truth truth, JsonNode answer) {
         CauseJudge judge = new CauseJudge(truth, diagnoses(answer, sources));
-        boolean healthy = judge.truth().phase() == Truth.Phase.HEALTHY;
+        boolean healthy = truth.faults().isEmpty();
         List<String> marks = new ArrayList<>(List.of(healthy ? "HEALTHY" : judge.mark().name()));
         if (judge.isFalseAllClear()) {
             marks.add("FALSE_ALL_CLEAR");
@@ -94,7 +93,7 @@ public final class CauseScore {
         if (judge.isFalseAlarm()) {
             marks.add("FALSE_ALARM");
         }
-        if (sources == Sources.ALL && truth.phase() == Truth.Phase.DURING_BOTH && judge.isNeglected(nodesInPlan(answer))) {
+        if (sources == Sources.ALL && truth.lasting().size() > 1 && judge.isNeglected(nodesInPlan(answer))) {
             marks.add("NEGLECTED");
         }
         if (judge.isMisdated()) {
@@ -105,8 +104,7 @@ public final class CauseScore {
         }
         marks.forEach(mark -> totals.computeIfAbsent(sources, any -> new TreeMap<>()).merge(mark, 1, Integer::sum));
         if (marks.size() > 1 || !healthy && judge.mark() != CauseJudge.Mark.RIGHT) {
-            System.out.println(capture.getFileName() + " " + sources + " " + marks + " " + judge.truth().phase() + " "
-                + judge.truth().faults().stream().map(fault -> fault.fault() + fault.nodes()).toList());
+            System.out.println(capture.getFileName() + " " + sources + " " + marks + " " + truth.faults());
             judge.diagnoses().forEach(said -> System.out.printf("    %s %s%s %s%n", said.urgency(), said.kind(), said.nodes(),
                 said.summary()));
         }

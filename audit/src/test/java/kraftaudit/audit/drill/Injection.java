@@ -66,12 +66,18 @@ enum Injection {
     FIRST_ACL("ADMIN_ACTION", Saboteur::addFirstAcl, SEPARATE, AUTHORIZER),
     PORT_TAKEN("SETTING", Saboteur::takePort),
     WRONG_OWNER("DISK_ERROR", Saboteur::changeOwner),
-    MAP_FAILED("OUT_OF_MEMORY", Saboteur::limitAddressSpace);
+    MAP_FAILED("OUT_OF_MEMORY", Saboteur::limitAddressSpace),
+
+    // Kafka logs no error for these.
+    SLOW_RECOVERY("KILLED", Saboteur::recoverSlowly, SEPARATE),
+    PROBE_ENDS_STARTS("KILLED", Saboteur::endEachStart, SEPARATE),
+    VOTER_CANNOT_CATCH_UP("SLOW_NETWORK", Saboteur::holdVoterBack, RELAY, THREE_VOTERS);
 
     static final List<Injection> REPEATABLE = List.copyOf(EnumSet.range(BROKER_KILLED, LEADER_UNREACHABLE));
     static final List<Injection> CURABLE = List.copyOf(EnumSet.range(BROKER_KILLED, UNCLEAN_ELECTION));
     static final List<Injection> LASTING = List.copyOf(EnumSet.range(BROKER_LEFT_STOPPED, REASSIGNMENT_THROTTLED));
     static final List<Injection> FURTHER = List.copyOf(EnumSet.range(FOREIGN_VOLUME, MAP_FAILED));
+    static final List<Injection> SILENT = List.copyOf(EnumSet.range(SLOW_RECOVERY, VOTER_CANNOT_CATCH_UP));
 
     /** These strike one broker, and can do so while another node is in trouble. */
     static final List<Injection> ON_TOP = List.of(BROKER_KILLED, BROKER_FROZEN, BROKER_CUT_OFF, DISK_FULL, ONE_OF_TWO_DISKS_FAILS,
@@ -92,5 +98,10 @@ enum Injection {
         this.kind = kind;
         this.method = method;
         this.needs = Set.of(needs);
+    }
+
+    /** Whether it strikes at a known moment. Other faults take a restart, or some writes, to show. */
+    boolean isSudden() {
+        return REPEATABLE.contains(this) || this == POWER_LOSS || this == SLOW_RECOVERY;
     }
 }

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 
@@ -19,6 +20,7 @@ final class Relay implements AutoCloseable {
     private final List<AutoCloseable> sockets = new CopyOnWriteArrayList<>();
     private volatile BiPredicate<Integer, Integer> cut = (caller, callee) -> false;
     private volatile int delayMs;
+    private volatile Map<Integer, Integer> bytesPerMs = Map.of();
 
     private interface Work {
         void run() throws IOException, InterruptedException;
@@ -45,7 +47,13 @@ final class Relay implements AutoCloseable {
         delayMs = eachWayMs;
     }
 
+    /** Limits the speed of the connections that a node has opened. */
+    void throttle(int caller, int kilobytesPerSecond) {
+        bytesPerMs = Map.of(caller, kilobytesPerSecond);
+    }
+
     void mend() {
+        bytesPerMs = Map.of();
         cut = (caller, callee) -> false;
         delayMs = 0;
     }
@@ -74,7 +82,7 @@ final class Relay implements AutoCloseable {
 
     private void pump(byte[] first, Socket in, Socket out, int caller, int callee) throws IOException, InterruptedException {
         for (byte[] message = first; ; message = read(in)) {
-            Thread.sleep(delayMs);
+            Thread.sleep(delayMs + message.length / bytesPerMs.getOrDefault(caller, Integer.MAX_VALUE));
             while (cut.test(caller, callee)) {
                 Thread.sleep(100);
             }

@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.resource.ResourceType;
 /** Injects the faults of {@link Injection} into a testbed. Each method returns when the trouble has had time to show. */
 final class Saboteur {
     private static final int TROUBLE_MS = 9_000;
+    private static final int PROBED_STARTS = 3;
     private static final String TIMED_OUT = "due to request timeout";
 
     private final Testbed bed;
@@ -38,13 +40,20 @@ final class Saboteur {
         void apply() throws Exception;
     }
 
+    /** @param at when it struck, if the fault is a sudden one */
+    record Round(List<Integer> nodes, long at) {
+        static Round now(List<Integer> nodes) {
+            return new Round(nodes, System.currentTimeMillis());
+        }
+    }
+
     /**
      * @param rounds the nodes at which the cause lies, for each time that it struck; the last one lasts
      * @param cure   ends the trouble, and returns when the cluster is whole
      */
-    record Damage(List<List<Integer>> rounds, Cure cure) {
+    record Damage(List<Round> rounds, Cure cure) {
         static Damage at(List<Integer> nodes, Cure cure) {
-            return new Damage(List.of(nodes), cure);
+            return new Damage(List.of(Round.now(nodes)), cure);
         }
     }
 
@@ -73,8 +82,9 @@ final class Saboteur {
     }
 
     private Damage lasting(List<Integer> nodes, Cure cure) throws InterruptedException {
+        Damage damage = Damage.at(nodes, cure);
         Thread.sleep(TROUBLE_MS + bed.random().nextInt(2_000));
-        return Damage.at(nodes, cure);
+        return damage;
     }
 
     /** For a fault that may end the process. It is cured by a restart. */
@@ -95,7 +105,7 @@ final class Saboteur {
     // ---- processes ----
 
     Damage kill(List<Integer> nodes) throws Exception {
-        bed.kill(nodes);
+        machines.kill(nodes);
         return lasting(nodes, () -> bed.start(nodes));
     }
 
@@ -106,10 +116,11 @@ final class Saboteur {
     /** The first broker is back when the second one dies. */
     Damage killInTurn() throws Exception {
         int first = broker();
-        bed.kill(List.of(first));
+        machines.kill(List.of(first));
+        Round earlier = Round.now(List.of(first));
         bed.start(List.of(first));
         Damage second = kill(List.of(bed.any(bed.brokers().stream().filter(node -> node != first).toList())));
-        return new Damage(List.of(List.of(first), second.rounds().get(0)), second.cure());
+        return new Damage(List.of(earlier, second.rounds().get(0)), second.cure());
     }
 
     Damage leaveStopped(List<Integer> nodes) throws Exception {
@@ -125,6 +136,42 @@ final class Saboteur {
             machines.signal(node, "CONT");
             settle();
         });
+    }
+
+    /** The broker is killed and started at once, and is still recovering its logs when it is copied. */
+    Damage recoverSlowly() throws Exception {
+        int node = broker();
+        long starts = bed.finishedStarts(node);
+        machines.kill(List.of(node));
+        Round killed = Round.now(List.of(node));
+        Process brake = bed.startSlowly(node);
+        Thread.sleep(TROUBLE_MS);
+        return new Damage(List.of(killed), () -> {
+            boolean tooFast = bed.finishedStarts(node) > starts;
+            brake.destroyForcibly().waitFor();
+            machines.signal(node, "CONT");
+            if (tooFast) {
+                throw new IllegalStateException("node " + node + " had recovered before the cure");
+            }
+            settle();
+        });
+    }
+
+    /** After a restart, the broker takes longer to load its logs than a probe allows. It is copied during the back-off. */
+    Damage endEachStart() throws Exception {
+        int node = broker();
+        bed.stop(node);
+        long limitMs = 0;
+        for (int i = 0; i < PROBED_STARTS; i++) {
+            long begun = System.currentTimeMillis();
+            Process brake = bed.startSlowly(node);
+            long takenMs = System.currentTimeMillis() - begun;
+            limitMs = i == 0 ? takenMs + 4_000 : limitMs;
+            Thread.sleep(Math.max(0, limitMs - takenMs));
+            machines.kill(List.of(node));
+            brake.destroyForcibly();
+        }
+        return Damage.at(List.of(node), () -> bed.start(List.of(node)));
     }
 
     Damage limit(String limit) throws Exception {
@@ -182,6 +229,16 @@ final class Saboteur {
             delayMs += 200;
         } while (bed.logged(TIMED_OUT) == before);
         return lasting(List.of(), this::mend);
+    }
+
+    /** A record of 30 KB takes longer over the voter's link than its fetch may take. Small requests still get through. */
+    Damage holdVoterBack() throws Exception {
+        int node = follower();
+        bed.relay.throttle(node, 8);
+        bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.SCRATCH), "follower.replication.throttled.replicas",
+            IntStream.range(100_000, 103_300).mapToObj(absent -> "0:" + absent).collect(Collectors.joining(",")));
+        Thread.sleep(TROUBLE_MS);
+        return lasting(List.of(node), this::mend);
     }
 
     private void mend() throws Exception {
@@ -245,7 +302,7 @@ final class Saboteur {
 
     Damage losePower() throws Exception {
         int node = broker();
-        bed.kill(List.of(node));
+        machines.kill(List.of(node));
         for (Path segment : Segments.below(machines.data(node)).stream()
             .collect(Collectors.toMap(Path::getParent, last -> last, (earlier, later) -> later)).values()) {
             Segments.cut(segment, 40, false);

@@ -14,7 +14,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftaudit.audit.drill.Machines.Layout;
@@ -31,10 +31,19 @@ import org.apache.kafka.common.config.ConfigResource;
 /** A running cluster with producers, built so that certain faults can be injected into it. */
 final class Testbed implements AutoCloseable {
     static final String NOTES = "kraft-audit-collect.txt";
+    /** Shorter than by default, to save time. */
+    static final int SESSION_MS = 5_000;
     static final String USER = "replication";
     static final String LOGIN = "listener.name.internal.scram-sha-256.sasl.jaas.config";
     private static final String PASSWORD = "benchmark";
     private static final Pattern LOST_SESSION = Pattern.compile("Fencing broker (\\d+) .*because its session has timed out");
+    /** Takes a text log, a position in it and a process. It lets that run for a hundredth of the time, as a CPU limit would. */
+    private static final String BRAKE = """
+        mkfifo "$1.$3" && { timeout 150 tail -c +$2 -f --pid=$3 "$1" >"$1.$3" & }
+        grep -q 'Loading logs from log dirs' "$1.$3" && kill -STOP $3 || exit
+        kill $!; rm "$1.$3"; echo loading
+        while sleep 1 && kill -CONT $3 && sleep 0.01 && kill -STOP $3; do :; done
+        """;
 
     final Machines machines;
     final Clients clients;
@@ -42,8 +51,9 @@ final class Testbed implements AutoCloseable {
     private final Set<Need> needs;
     private final Random random;
     private final int basePort;
-    private final Set<Integer> stopped = new ConcurrentSkipListSet<>();
-    private final Set<Integer> killed = new ConcurrentSkipListSet<>();
+    private final List<Integer> stopped = new CopyOnWriteArrayList<>();
+    private final List<Integer> hung = new CopyOnWriteArrayList<>();
+    private final List<Process> brakes = new CopyOnWriteArrayList<>();
 
     /** What a fault requires of the cluster. */
     enum Need {
@@ -138,12 +148,12 @@ final class Testbed implements AutoCloseable {
         }
     }
 
-    /** The quorum has Kafka's default timeouts. Sessions are shorter than by default, to save time. */
+    /** The quorum has Kafka's default timeouts. */
     private void configure(int node) throws Exception {
         Properties settings = machines.settings(node);
         settings.keySet().removeAll(List.of("controller.quorum.fetch.timeout.ms", "controller.quorum.election.timeout.ms",
             "initial.broker.registration.timeout.ms"));
-        settings.put("broker.session.timeout.ms", "5000");
+        settings.put("broker.session.timeout.ms", Integer.toString(SESSION_MS));
         if (brokers().contains(node) && needs.contains(Need.TWO_DISKS)) {
             settings.put("log.dirs", machines.data(node) + "," + secondDisk(node));
             Files.writeString(Files.createDirectories(secondDisk(node)).resolve("meta.properties"),
@@ -234,7 +244,21 @@ final class Testbed implements AutoCloseable {
         }
     }
 
-    private long finishedStarts(int node) throws IOException {
+    /** Starts a broker, and returns when it begins to load its logs. From then on, it crawls until the brake is ended. */
+    Process startSlowly(int node) throws Exception {
+        Path log = machines.folder(node).resolve("logs/server.log");
+        long length = Files.size(log);
+        machines.start(node);
+        Process brake = new ProcessBuilder("sh", "-c", BRAKE, "brake", log.toString(), Long.toString(length + 1),
+            Files.readString(Path.of(machines.folder(node) + ".pid")).strip()).start();
+        brakes.add(brake);
+        if (brake.inputReader().readLine() == null) {
+            throw new IllegalStateException("node " + node + " did not begin to load its logs");
+        }
+        return brake;
+    }
+
+    long finishedStarts(int node) throws IOException {
         return logged(node, "Kafka Server started");
     }
 
@@ -258,7 +282,8 @@ final class Testbed implements AutoCloseable {
             stopped.add(node);
             machines.signal(node, "TERM");
             if (!awaitExit(node, 10)) {
-                kill(List.of(node));
+                hung.add(node);
+                machines.kill(List.of(node));
             }
         }
     }
@@ -285,12 +310,7 @@ final class Testbed implements AutoCloseable {
                 return false;
             }
         }
-        return killed.isEmpty();
-    }
-
-    void kill(List<Integer> nodes) throws Exception {
-        killed.addAll(nodes);
-        machines.kill(nodes);
+        return hung.isEmpty();
     }
 
     void electPreferredLeaders() throws Exception {
@@ -311,7 +331,7 @@ final class Testbed implements AutoCloseable {
     }
 
     /** Copies all nodes, and adds to each log directory what {@code collect} notes about its process. */
-    void capture(Path folder, String release, Truth.Phase phase, List<Truth.Injected> faults) throws Exception {
+    void capture(Path folder, String release, List<Truth.Injected> faults) throws Exception {
         Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Path copies = Files.move(machines.capture("copies"), Files.createDirectories(folder).resolve("copies"));
         for (int node : nodes()) {
@@ -323,7 +343,7 @@ final class Testbed implements AutoCloseable {
         Layout layout = machines.layout();
         String shape = (layout.isCombined() ? "combined" : "separate") + (layout.dynamic() ? ", dynamic" : ", static");
         new ObjectMapper().writeValue(folder.resolve(Truth.FILE).toFile(),
-            new Truth(release, shape, phase, faults, List.copyOf(stopped), List.copyOf(killed)));
+            new Truth(release, shape, faults, List.copyOf(stopped), List.copyOf(hung)));
     }
 
     /** Running {@code collect} itself would take longer than the fault. Like it, this asks the kernel who holds the lock. */
@@ -345,6 +365,7 @@ final class Testbed implements AutoCloseable {
 
     @Override
     public void close() {
+        brakes.forEach(Process::destroyForcibly);
         clients.close();
         machines.close();
         relay.close();

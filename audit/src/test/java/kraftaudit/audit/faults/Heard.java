@@ -21,16 +21,16 @@ import kraftaudit.replay.ReplayOptions;
  *
  * @param diagnoses empty without a metadata log, like the lists of {@code audit} and {@code incidents}
  */
-record Heard(List<Diagnosis> diagnoses, Map<Command, List<Told>> told) {
+public record Heard(List<Diagnosis> diagnoses, Map<Command, List<Told>> told) {
     private static final Pipe.Settings SETTINGS = new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(),
         ReplayOptions.NONE, 1);
 
     /** The commands that tell what happened. */
-    enum Command {
+    public enum Command {
         AUDIT, INCIDENTS, LOGS
     }
 
-    static Heard of(Path folder) throws NothingFound {
+    public static Heard of(Path folder) throws NothingFound {
         Capture files = CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder)));
         CaptureInput capture = Pipe.load(files, SETTINGS, Pipe.Progress.NONE);
         Map<Command, List<Told>> told = new EnumMap<>(Command.class);

@@ -7,6 +7,7 @@ import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
+import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.replay.nodes.Absence;
 
 /**
@@ -14,9 +15,9 @@ import kraftaudit.replay.nodes.Absence;
  *
  * @param time negative if the command gives none
  */
-record Told(String kind, List<Integer> nodes, State state, long time) {
+public record Told(String kind, List<Integer> nodes, State state, long time) {
     /** What is said of its end. */
-    enum State {
+    public enum State {
         LASTS, OVER, OPEN
     }
 
@@ -52,7 +53,15 @@ record Told(String kind, List<Integer> nodes, State state, long time) {
         // Processes that vanish together name each other, and each has an entry.
         return logs.trouble().stream().map(trouble -> new Told(trouble.blame().kind().name(),
             trouble.blame().nodes().size() > 1 ? List.of(trouble.node().nodeId().orElseThrow()) : trouble.blame().nodes(),
-            trouble.lasts() ? State.LASTS : State.OVER, -1)).toList();
+            state(trouble), -1)).toList();
+    }
+
+    /** As among the diagnoses, a loss or a doubt has no end. */
+    private static State state(LogTrouble trouble) {
+        return switch (trouble.kind()) {
+            case TRUNCATED, TAILS_CUT, UNRECOGNIZED -> State.OPEN;
+            default -> trouble.lasts() ? State.LASTS : State.OVER;
+        };
     }
 
     @Override
