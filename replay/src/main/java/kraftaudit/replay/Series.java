@@ -19,13 +19,16 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
+import kraftaudit.replay.copy.EpochSpan;
 
 /** Copies of one cluster from several times: which were taken together, and which is the newest of each node. */
 public final class Series {
     /** Notes of {@code collect} that are closer in time than this can be of one round over all nodes. */
     private static final Duration ONE_ROUND = Duration.ofMinutes(30);
     private static final Comparator<CopyHistory> BY_PROGRESS = Comparator.comparingInt(Series::epoch)
-        .thenComparingInt(copy -> copy.held().lastEpoch().orElse(-1)).thenComparingLong(copy -> copy.held().endOffset());
+        .thenComparingInt(Series::ledEpoch)
+        .thenComparingLong(copy -> lastLed(copy).map(EpochSpan::endOffset).orElse(copy.held().endOffset()))
+        .thenComparingLong(copy -> copy.held().endOffset());
 
     private final List<CopyHistory> copies;
     private final Map<Integer, List<CopyHistory>> byNode = new TreeMap<>();
@@ -172,6 +175,16 @@ public final class Series {
     }
 
     private static int epoch(CopyHistory copy) {
-        return Math.max(copy.held().lastEpoch().orElse(-1), Quorum.quorumState(copy).map(QuorumState::leaderEpoch).orElse(-1));
+        return Math.max(ledEpoch(copy), Quorum.quorumState(copy).map(QuorumState::leaderEpoch).orElse(-1));
+    }
+
+    private static int ledEpoch(CopyHistory copy) {
+        return lastLed(copy).map(EpochSpan::epoch).orElse(copy.held().lastEpoch().orElse(-1));
+    }
+
+    /** The epoch of a repair has no leader. It shows no progress, because the quorum can go on without it in lower epochs. */
+    private static Optional<EpochSpan> lastLed(CopyHistory copy) {
+        return copy.epochs().stream().filter(span -> span.leaderChange().isPresent() || !span.startIsHere())
+            .reduce((earlier, later) -> later);
     }
 }

@@ -20,7 +20,7 @@ import kraftaudit.replay.state.Kind;
 /**
  * A node's copy, held against its registration.
  *
- * @param metadataEnd the end of its own metadata log; 0 without one
+ * @param metadataEnd how much of the cluster's metadata log it has seen; 0 without a log. Records of another branch do not count
  * @param changing    whether it may have been running when it was copied, or has run since
  * @param whole       whether all its log directories are here
  * @param blank       whether its disks were replaced by newly formatted ones
@@ -43,10 +43,15 @@ public record BrokerCopy(NodeCopy node, int id, Broker.Phase phase, long metadat
             ? registration.isPresent() && whole && node.disks().stream().allMatch(disk -> disk.meta().isPresent())
             : ids.size() >= expected && Collections.disjoint(ids, broker.directories());
         boolean blank = replaced && log.isEmpty() && node.disks().stream().noneMatch(Disk::servedBroker);
-        long metadataEnd = log.map(HeldOffsets::endOffset).orElse(0L);
+        long metadataEnd = log.map(own -> sharedEnd(own, cluster)).orElse(0L);
         BrokerCopy still = new BrokerCopy(node, id, broker.phase(), metadataEnd, false, whole || blank, blank);
         boolean changing = CopySigns.of(still, cluster, registration, TextLogs.NONE, any -> false).mayHaveChanged();
         return new BrokerCopy(node, id, broker.phase(), metadataEnd, changing, whole || blank, blank);
+    }
+
+    private static long sharedEnd(HeldOffsets own, CaptureHistory cluster) {
+        OptionalLong fork = cluster.main().map(main -> own.divergence(main.held())).orElse(OptionalLong.empty());
+        return Math.min(own.endOffset(), Math.max(1, fork.orElse(Long.MAX_VALUE)));
     }
 
     BrokerCopy standingStill() {

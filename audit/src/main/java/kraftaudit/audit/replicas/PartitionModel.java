@@ -126,8 +126,13 @@ final class PartitionModel {
     }
 
     private boolean missedUncleanLeader(Replica replica) {
-        boolean mayHaveOtherBranch = replica.why() == Why.DIVERGED || SET_ASIDE.contains(replica.why());
         return replicas.elections().after(partition, replica).isPresent()
-            || mayHaveOtherBranch && missedCrashedLeader.test(replica);
+            || mayHaveOtherBranch(replica) && missedCrashedLeader.test(replica);
+    }
+
+    /** What lies behind a hole is not part of the log that was compared with the leader's. */
+    private static boolean mayHaveOtherBranch(Replica replica) {
+        return replica.why() == Why.DIVERGED || replica.why() == Why.NOT_COMPARED || SET_ASIDE.contains(replica.why())
+            || replica.hasHole();
     }
 }

@@ -119,6 +119,15 @@ class EarlierRepairTest {
             .noneMatch(finding -> finding.ruleId().equals("R06")), "no committed metadata was lost");
     }
 
+    /** Kafka elected brokers that had lost these messages, and node 1 has some of them only behind holes. */
+    @Test
+    void messagesOfAnOvertakenNodeAreSavedAndALaterCopyOfItCountsAsTheNewer() throws Exception {
+        Planned.unpack("overtaken-with-holes", folder);
+        assertEquals(List.of("clicks-2", "orders-1", "orders-2"), Planned.of(folder.resolve("second")).effects(Step.Save.class)
+            .stream().map(Step.Save::partition).sorted().toList());
+        assertEquals(List.of(), Planned.of(folder).effects(Step.TakeOut.class));
+    }
+
     /** The quorum committed other records from offset 107 on. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
