@@ -49,7 +49,7 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             || cluster.partitions().stream().anyMatch(partition -> partition.leadership().isStuck())
             || steps.stream().anyMatch(step -> step instanceof Step.Start && cluster.down().contains(step.node()));
         Repair repair = startsAny ? RepairPlanner.plan(cluster, steps, Plan.heldBack(nodes, wanted))
-            : withoutStart(nodes, cluster, wanted);
+            : withoutStart(nodes, cluster, wanted, steps);
         List<Action> actions = new ArrayList<>(wanted);
         if (onlyStartIsLeft && repair.equals(Repair.NONE)) {
             actions.add(Action.of(Type.START, nodes.all(), "A normal start keeps every message that is on a disk. Messages from "
@@ -89,12 +89,20 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         return actions.stream().anyMatch(action -> action.type() == Type.RECOVER_QUORUM);
     }
 
-    /** If too few voters have a sound log, they can never elect a leader, so waiting does not help. */
-    private static Repair withoutStart(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted) {
+    /**
+     * If too few voters have a sound log, they can never elect a leader, so waiting does not help. A quorum that works goes on
+     * without the nodes that are held, so what only they have is saved now.
+     */
+    private static Repair withoutStart(Nodes nodes, ClusterAtEnd cluster, List<Action> wanted, List<Step> steps) {
         List<Integer> faulty = wanted.stream().filter(action -> action.type() == Type.REFETCH_METADATA)
             .flatMap(action -> action.nodes().stream()).filter(nodes.quorum().voters()::contains).toList();
         boolean tooFewAreSound = cluster.hasUnfitMajority() || !faulty.isEmpty() && !nodes.quorum().worksWithout(faulty);
-        return tooFewAreSound && !recovers(wanted) ? RepairPlanner.withoutMajority(cluster, faulty) : Repair.NONE;
+        if (tooFewAreSound && !recovers(wanted)) {
+            return RepairPlanner.withoutMajority(cluster, faulty);
+        }
+        boolean quorumGoesOn = cluster.isMajority(cluster.running()) && !recovers(wanted)
+            && wanted.stream().anyMatch(action -> action.type() == Type.KEEP_DOWN);
+        return quorumGoesOn ? RepairPlanner.onlySaving(cluster, steps) : Repair.NONE;
     }
 
     private static List<Action> with(List<Action> actions, Action last) {

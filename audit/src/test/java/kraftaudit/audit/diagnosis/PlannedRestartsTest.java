@@ -23,4 +23,11 @@ class PlannedRestartsTest {
     void aQuorumThatReturnsByItselfLosesNothing(long seed) {
         assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
     }
+
+    /** The only broker that is down is held, and the others have gone on without some of its messages. */
+    @ParameterizedTest
+    @ValueSource(longs = {5383361, 5389212, 5529417, 5714175, 5996713})
+    void whatOnlyAHeldBrokerHasIsSaved(long seed) {
+        assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
+    }
 }

@@ -54,6 +54,15 @@ public final class RepairPlanner {
         return Repair.of(new Repair.Hold(Obstacle.NO_MAJORITY, Stream.concat(faulty.stream(), unfit).toList(), cluster.down()));
     }
 
+    /** For a plan that starts nothing: saves what the nodes that are down would discard under the leaders that Kafka elects. */
+    public static Repair onlySaving(ClusterAtEnd cluster, List<Step> earlier) {
+        Repair repair = new RepairPlanner(cluster, earlier, Set.of()).rescue(RepairBatch.NONE, List.of());
+        List<Step> saves = repair.rescues().stream().filter(Step.Save.class::isInstance)
+            .filter(save -> cluster.down().contains(save.node())).toList();
+        return saves.isEmpty() ? Repair.NONE
+            : new Repair(RepairBatch.NONE, List.of(), List.of(), saves, List.of(), Optional.empty());
+    }
+
     private Repair plan() {
         List<Integer> withLaterEpochs = progress.partitions().stream().flatMap(this::withLaterEpoch).toList();
         // While the quorum runs, the copy of a broker can simply be newer than that of the metadata.
