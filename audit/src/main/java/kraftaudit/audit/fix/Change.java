@@ -40,8 +40,9 @@ final class Change {
             case "rename" -> new Edits.Rename(here, directory.resolve(rest.next()), shape(rest));
             case "write" -> new Edits.Write(here, lines(rest), kept);
             case "put" -> new Edits.Write(here, Files.readString(Path.of(rest.next())), kept);
-            case "log" -> new LogSwap(directory.resolve(MetadataRepair.FOLDER), keep.resolve(MetadataRepair.FOLDER),
-                Optional.of(name).filter(source -> !source.isEmpty()).map(Path::of));
+            case "log", "blocked-log" -> new LogSwap(directory.resolve(MetadataRepair.FOLDER),
+                keep.resolve(MetadataRepair.FOLDER), Optional.of(name).filter(source -> !source.isEmpty()).map(Path::of),
+                verb.equals("blocked-log"));
             case "empty" -> new Conditions.Empty(here);
             case "present" -> new Conditions.Present(here);
             case "starts" -> new Conditions.StartsAt(directory, name, Long.parseLong(rest.next()));

@@ -14,9 +14,13 @@ import java.util.Optional;
  *
  * @param former gets the log that the node has; it stays empty if there is none
  * @param source the folder with the new log
+ * @param staysBlocked whether the block outlasts the swap, until the recovery's script lifts it
  */
-record LogSwap(Path log, Path former, Optional<Path> source) implements Edit {
+record LogSwap(Path log, Path former, Optional<Path> source, boolean staysBlocked) implements Edit {
     private static final String REPLACING = "kraft-audit is replacing this metadata log";
+    /** The script knows this block by its first words. */
+    private static final String AWAITS_RELEASE = "kraft-audit keeps this voter from starting until the recovery is verified. "
+        + "A later step of the plan takes this file away.\n";
 
     /** Whether a file that blocks a node says that only a part of its log is there. */
     static boolean isUnderWay(Path block) throws IOException {
@@ -88,7 +92,11 @@ record LogSwap(Path log, Path former, Optional<Path> source) implements Edit {
         for (Path file : newFiles()) {
             Trees.copy(file, log.resolve(file.getFileName()), writes);
         }
-        writes.remove(block());
+        if (staysBlocked) {
+            writes.text(block(), AWAITS_RELEASE);
+        } else {
+            writes.remove(block());
+        }
         if (Trees.entries(log).isEmpty()) {
             writes.remove(log);
         }

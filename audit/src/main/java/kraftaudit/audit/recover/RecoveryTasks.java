@@ -57,10 +57,10 @@ final class RecoveryTasks {
         }
         // A dynamic quorum knows a voter by its directory id, which older releases did not write.
         boolean newIdentity = voter.fresh() || plan.dynamic() && voter.identity().isEmpty();
-        lines.add(newIdentity ? "place_log with-identity" : "place_log");
         if (blocksVoters()) {
-            lines.add("block_voter");
+            lines.add("stay_blocked");
         }
+        lines.add(newIdentity ? "place_log with-identity" : "place_log");
         lines.add("mark_done");
         return on(List.of(voter.voter().id()), lines);
     }

@@ -1,7 +1,7 @@
 # recovery CLUSTER_ID EPOCH NODE... begins a part of a recovery, if this machine has one of these nodes.
 # What the recovery replaces goes to $keep/before, and empty files in $keep record how far the node got.
 recovery() {
-  cluster=$1 new_epoch=$2
+  cluster=$1 new_epoch=$2 swap=log
   shift 2
   [ -r "${CONFIG:-}" ] || no 'set CONFIG to the server.properties of this node'
   [ -n "${DATA:-}" ] || data_from_config=yes
@@ -101,7 +101,7 @@ is_begun() {
 
 # replace_log NEW_LOG [EDIT...] moves the metadata log to $keep/before. An empty NEW_LOG leaves the node without one.
 replace_log() {
-  checked=$(DRY_RUN=yes; change "$DATA" "$keep/before" log "$@")
+  checked=$(DRY_RUN=yes; change "$DATA" "$keep/before" "$swap" "$@")
   if [ -n "$DRY_RUN" ]; then echo "$checked"; return; fi
   if [ ! -L "$keep/from" ]; then
     [ -d "$keep" ] || open_keep
@@ -109,7 +109,7 @@ replace_log() {
     ln -s "$DATA" "$keep/from"
   fi
   [ $# -eq 1 ] || touch "$keep/identity"
-  change "$DATA" "$keep/before" log "$@" >/dev/null
+  change "$DATA" "$keep/before" "$swap" "$@" >/dev/null
 }
 
 # compare log|segments FOLDER COMPLAINT CONTENT... stops unless a metadata log has exactly these files, byte for byte.
@@ -174,12 +174,9 @@ place_log() {
   fi
 }
 
-# Kafka cannot load a metadata log with a file of this name.
-block_voter() {
-  [ -z "$DRY_RUN" ] || return 0
-  echo 'kraft-audit keeps this voter from starting until the recovery is verified. A later step of the plan takes this file away.' \
-    >"$log/0-REPAIR-IN-PROGRESS.log"
-  sync "$log/0-REPAIR-IN-PROGRESS.log" "$log" 2>/dev/null || sync
+# The new log then comes with a file that keeps Kafka from loading it.
+stay_blocked() {
+  swap=blocked-log
 }
 
 awaits_release() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,7 @@ class InterruptedChangeTest {
         "copy a-0 indexes a-0|a-0/00000000000000000000.index|",
         "write meta.properties 1 node.id=2|meta.properties|'node.id=2\n'",
         "log NEW/log put meta.properties NEW/meta.properties|" + LOG + "00000000000000000000.log|new records",
+        "blocked-log NEW/log|" + LOG + "00000000000000000000.log|new records",
         "log |" + LOG + "quorum-state|"})
     void theNodeIsAsBeforeOrAsIntendedOrCannotStart(String edits, String file, String content) throws IOException {
         write(folder.resolve("new"), Map.of("log/00000000000000000000.log", "new records", "log/quorum-state", "new epoch",
@@ -105,6 +107,17 @@ class InterruptedChangeTest {
         } finally {
             Trees.move(other, folder.resolve("moved"), new Writes(() -> { }));
         }
+    }
+
+    /** Otherwise the voter could start with the new log while the others still have the old one. */
+    @Test
+    void aVoterOfARecoveryCannotStartAtAnyMomentAfterItsLogHasChanged() throws IOException {
+        write(folder.resolve("new"), Map.of("log/00000000000000000000.log", "new records"));
+        Path data = newNode();
+        Map<String, String> before = read(data);
+        assertEquals(0, run("real", data, folder.resolve("old"), "blocked-log NEW/log",
+            () -> assertTrue(refusesToStart(data) || read(data).equals(before))));
+        assertTrue(refusesToStart(data));
     }
 
     private void interruptEverywhere(Path olds, String edits, String file, String content) throws IOException {
@@ -132,7 +145,8 @@ class InterruptedChangeTest {
             boolean isWhole = List.of(loaded(BEFORE), loaded(intended)).contains(loaded(read(data)));
             assertTrue(isWhole || refusesToStart(data), "write " + failing);
             assertEquals(0, run("real", data, old, edits, () -> { }), "write " + failing);
-            assertEquals(List.of(intended, read(wholeOld), false), List.of(read(data), read(old), refusesToStart(data)));
+            assertEquals(List.of(intended, read(wholeOld), edits.startsWith("blocked-log")),
+                List.of(read(data), read(old), refusesToStart(data)));
             assertEquals(0, run("verify", data, old, edits, () -> fail("a verification wrote")));
         }
     }
