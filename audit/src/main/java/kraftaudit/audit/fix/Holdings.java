@@ -13,12 +13,14 @@ import kraftaudit.reader.folder.ListedFolder;
 import kraftaudit.reader.node.FolderName;
 
 /**
- * Compares the replicas in a log directory with their copies. Three kinds of entry describe them:
+ * Compares the replicas in a log directory with their copies. These kinds of entry describe them:
  *
  * <pre>
  * folder NAME SHAPE TOPIC_ID EPOCHS SWAPS    a folder, with {@link #sum}s of what else decides how Kafka loads it
  * none PARTITION                             a partition that had no folder here
  * file NAME SUM                              a checkpoint of the log directory, or the sign of a clean shutdown
+ * owner NODE                                 the node.id in meta.properties
+ * foreign none                               every folder is one that a broker accepts
  * </pre>
  *
  * <p>An empty word is not compared: the copy did not show that, or an edit of the plan changes it and checks it itself.
@@ -62,11 +64,12 @@ public final class Holdings {
         for (Iterator<String> words = entries.iterator(); words.hasNext();) {
             String kind = words.next();
             String name = words.next();
-            if (kind.equals("file")) {
-                Path file = directory.resolve(name);
-                mustMatch(words.next(), Files.exists(file) ? sum(file) : ABSENT, name);
-            } else {
-                partitions.add(FolderName.parse(name).orElseThrow().partition());
+            switch (kind) {
+                case "file" -> mustMatch(words.next(),
+                    Files.exists(directory.resolve(name)) ? sum(directory.resolve(name)) : ABSENT, name);
+                case "owner" -> mustMatch(name, LogDirectory.nodeId(LogDirectory.identity(directory)), "meta.properties");
+                case "foreign" -> mustHaveNoForeignFolder(directory);
+                default -> partitions.add(FolderName.parse(name).orElseThrow().partition());
             }
             if (kind.equals("folder")) {
                 folders.add(name);
@@ -78,6 +81,18 @@ public final class Holdings {
             if (!folders.contains(name) && FolderName.parse(name).map(FolderName::partition).filter(partitions::contains)
                 .isPresent()) {
                 throw new Refusal(name + " is here, but was not in the copy: " + Refusal.START_OVER);
+            }
+        }
+    }
+
+    /** A broker does not start with one. The plan's own folder of that kind goes away with the step that made it. */
+    private static void mustHaveNoForeignFolder(Path directory) throws IOException, Refusal {
+        for (Path entry : Trees.entries(directory)) {
+            String name = entry.getFileName().toString();
+            boolean accepted = FolderName.parse(name).isPresent() || name.equals("remote-log-index-cache");
+            if (Files.isDirectory(entry) && !accepted && !name.startsWith(Change.IN_PROGRESS)) {
+                throw new Refusal(name + " was not in the copy, and Kafka does not start with a folder of that name: move it out "
+                    + "of " + directory + ", and run this step again");
             }
         }
     }

@@ -31,15 +31,24 @@ final class LogDirectory implements AutoCloseable {
         if (clusterId.isEmpty() && directoryId.isEmpty()) {
             return;
         }
-        Properties identity = new Properties();
-        try (InputStream in = Files.newInputStream(path.resolve("meta.properties"))) {
-            identity.load(in);
-        }
-        boolean isNode = node.equals(identity.getProperty("node.id", identity.getProperty("broker.id", "")).strip());
-        boolean isDirectory = directoryId.isEmpty() ? isNode : matches(identity, "directory.id", directoryId);
+        Properties identity = identity(path);
+        boolean isDirectory = directoryId.isEmpty() ? node.equals(nodeId(identity))
+            : matches(identity, "directory.id", directoryId);
         if (!isDirectory || !matches(identity, "cluster.id", clusterId)) {
             throw new Refusal(path + " is not the log directory of node " + node + " that was audited");
         }
+    }
+
+    static Properties identity(Path directory) throws IOException {
+        Properties identity = new Properties();
+        try (InputStream in = Files.newInputStream(directory.resolve("meta.properties"))) {
+            identity.load(in);
+        }
+        return identity;
+    }
+
+    static String nodeId(Properties identity) {
+        return identity.getProperty("node.id", identity.getProperty("broker.id", "")).strip();
     }
 
     private static boolean matches(Properties identity, String key, String expected) {

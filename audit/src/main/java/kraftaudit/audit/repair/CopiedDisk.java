@@ -47,6 +47,12 @@ final class CopiedDisk {
         DECISIVE.stream().filter(name -> !edited.contains(place(name))).forEach(name -> entries.add(Task.call("file", name,
             disk.files().stream().filter(file -> file.ownName().equals(name)).findFirst().map(file -> sum(file.path()))
                 .orElse(Holdings.ABSENT))));
+        if (disk.nodeId().isPresent() && !edited.contains(place("meta.properties"))) {
+            entries.add(Task.call("owner", disk.nodeId().getAsInt()));
+        }
+        if (!folders.isEmpty() && disk.contents().misnamed().isEmpty()) {
+            entries.add("foreign none");
+        }
         for (String partition : partitions) {
             if (edited.contains(place(partition))) {
                 entries.add(unchecked(partition));

@@ -99,6 +99,19 @@ class TamperedNodeTest {
         assertFalse(follow(machine, calls, -1, new Random(0)));
     }
 
+    /** The broker would refuse to start, and the partitions that only it may lead would stay offline. */
+    @Test
+    void aForeignFolderOrAnotherNodeIdStopsTheProgram() throws IOException {
+        unpack("two-half-replicas");
+        List<List<String>> calls = plan("fix", "node2");
+        Path cluttered = node("cluttered");
+        Files.createDirectory(cluttered.resolve("data/backup"));
+        assertFalse(follow(cluttered, calls, -1, new Random(0)));
+        Path renamed = node("renamed");
+        Files.writeString(renamed.resolve("data/meta.properties"), "node.id=9\n", StandardOpenOption.APPEND);
+        assertFalse(follow(renamed, calls, -1, new Random(0)));
+    }
+
     private void unpack(String capture) throws IOException {
         Captures.unpack(Path.of("src/test/crashes", capture + ".tar.xz"), folder.resolve("nodes"));
     }
