@@ -55,6 +55,19 @@ class UnseenSourcesTest {
         assertEquals(List.of(1, 2, 3), planned.nodes(Type.START));
     }
 
+    /** Broker 1 registered with epoch 17, so the controller accepts this file. Another copy would show the same torn log. */
+    @Test
+    void aTornLogAfterACleanShutdownIsVerifiedAndNotAskedForAgain() throws Exception {
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
+        Files.writeString(folder.resolve("node1/data/.kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":17}");
+        Path segment = folder.resolve("node1/data/orders-3/00000000000000000000.log");
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 30), StandardOpenOption.APPEND);
+        Planned planned = Planned.stopped(folder);
+        assertEquals(List.of(), planned.nodes(Type.HOLD));
+        assertEquals(List.of(1), planned.nodes(Type.REPAIR_FILES));
+        assertEquals(List.of(1, 2, 3), planned.nodes(Type.START));
+    }
+
     @ParameterizedTest
     @CsvSource({"'',false", "unclean.leader.election.enable=false,false", "unclean.leader.election.enable=TRUE,true",
         "unclean.leader.election.enable=${env:UNCLEAN},true"})

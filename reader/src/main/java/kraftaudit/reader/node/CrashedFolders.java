@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.FileKind;
@@ -21,9 +20,6 @@ import kraftaudit.reader.node.PartitionFolder.Flaw;
  * @param logs by the name of the folder; only of those that could be verified
  */
 record CrashedFolders(List<PartitionFolder> folders, Map<String, RecoveredLog> logs) {
-    /** A crash leaves these, and Kafka's recovery of a log mends them. */
-    static final Set<Flaw.Type> SETTLED_BY_RECOVERY = Set.of(Flaw.Type.TORN, Flaw.Type.BAD_HEADER, Flaw.Type.UNTRIMMED_INDEX);
-
     private record Verified(PartitionFolder folder, Optional<RecoveredLog> log) {
     }
 

@@ -19,11 +19,14 @@ import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.MetaProperties;
+import kraftaudit.reader.node.PartitionFolder.Flaw;
 
 /** One log directory of a node. Its partition folders are read at the first question. Thread-safe. */
 public final class Disk {
     private static final Set<FileKind> AT_THE_TOP = EnumSet.of(FileKind.META_PROPERTIES, FileKind.BROKER_CHECKPOINT,
         FileKind.TOPIC_DIRECTORY, FileKind.BOOTSTRAP_CHECKPOINT, FileKind.COPY_NOTES);
+    private static final Set<Flaw.Type> SIGNS_OF_A_CRASH = Set.of(Flaw.Type.TORN, Flaw.Type.BAD_HEADER,
+        Flaw.Type.UNTRIMMED_INDEX);
 
     private final String label;
     private final String place;
@@ -120,7 +123,7 @@ public final class Disk {
     public synchronized boolean isClosed() {
         if (closed == null) {
             closed = stoppedInOrder() && contents().folders().stream().flatMap(folder -> folder.flaws().stream())
-                .noneMatch(flaw -> CrashedFolders.SETTLED_BY_RECOVERY.contains(flaw.type()));
+                .noneMatch(flaw -> SIGNS_OF_A_CRASH.contains(flaw.type()));
         }
         return closed;
     }
