@@ -74,6 +74,9 @@ final class PlanCommand extends CaptureCommand {
         AuditReport report = Rules.check(capture);
         Answers answers = Answers.of(report, folder.filter(PlanFolder::followsAnother).isPresent());
         Optional<Request> recovery = report.hasDefect() ? Optional.empty() : recovery(report, answers.triage());
+        if (recovery.isPresent() && folder.isPresent() && !untried) {
+            PlanFolder.mustBeTried(report.clusters().get(0));
+        }
         if (recovery.isPresent() && (folder.isPresent() || format.format() == FormatOption.Format.TEXT)) {
             return recover(answers, Planner.plan(capture, recovery.get()));
         }

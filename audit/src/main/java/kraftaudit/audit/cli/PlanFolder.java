@@ -38,9 +38,8 @@ final class PlanFolder {
         for (ClusterReport cluster : report.clusters()) {
             boolean installs = answers.triage().effects().getOrDefault(cluster.clusterId(), List.of()).stream()
                 .anyMatch(Step.Install.class::isInstance);
-            if (installs && !untried && RepairActions.isUntried(cluster.analysis())) {
-                throw new WrongUsage("the metadata log has records or a level that kraft-audit does not know, so the repair was "
-                    + "never tried on this Kafka. To write it all the same, use plan " + RepairSteps.ON_REQUEST);
+            if (installs && !untried) {
+                mustBeTried(cluster);
             }
         }
         try (OutputFolder writing = OutputFolder.openNew(folder, inputs)) {
@@ -59,6 +58,13 @@ final class PlanFolder {
                 });
             }
             writing.commit();
+        }
+    }
+
+    static void mustBeTried(ClusterReport cluster) throws WrongUsage {
+        if (RepairActions.isUntried(cluster.analysis())) {
+            throw new WrongUsage("the metadata log has records or a level that kraft-audit does not know, so the repair was "
+                + "never tried on this Kafka. To write it all the same, use plan " + RepairSteps.ON_REQUEST);
         }
     }
 
