@@ -215,7 +215,12 @@ final class Operator {
                 done.add("UNBLOCKED_BY_HAND");
                 Files.delete(machines.data(controllers.get(0)).resolve("__cluster_metadata-0").resolve(MetadataRepair.BLOCK));
             }
-            start(machines.layout().nodes().stream().filter(node -> !node.equals(controllers.get(0))).toList());
+            List<Integer> others = machines.layout().nodes().stream().filter(node -> !node.equals(controllers.get(0))).toList();
+            // They have to come up, and with a clean-shutdown file beside a torn log, Kafka would halt instead.
+            for (Path disk : others.stream().flatMap(node -> machines.disks(node).stream()).toList()) {
+                Files.deleteIfExists(disk.resolve(".kafka_cleanshutdown"));
+            }
+            start(others);
             Clients.await("the others run", () -> clients.admin().describeCluster().nodes().get().size() >= 2);
             Thread.sleep(20_000);
         }
