@@ -162,7 +162,7 @@ final class StepWords {
     }
 
     private String whileStopped(Action action) {
-        boolean kept = plan.stream().filter(other -> other.type() == Type.KEEP_DOWN || other.type().holdsBack())
+        boolean kept = plan.stream().filter(other -> keepsStopped(other) || other.type() == Type.SHUT_DOWN && !recovering)
             .anyMatch(other -> other.nodes().containsAll(action.nodes()));
         if (kept || action.nodes().stream().allMatch(id -> nodes.liveness(id).isKnownDown())) {
             return "";

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import kraftaudit.audit.ClusterInput;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
@@ -123,13 +122,12 @@ final class CheckpointStates {
         return Assessment.of(Urgency.AT_RISK, CheckpointStates.class, "The metadata checkpoint of " + node + " is wrong.")
             .because(CheckpointWords.sentences(wrong))
             .because("A restart does not help, because Kafka loads the same checkpoint again.")
-            .needs(Stream.of("Stop Kafka on " + node + ", and back up its __cluster_metadata-0 folder.",
-                "In that folder, keep 00000000000000000000-0000000000.checkpoint if it exists. Move all other *.checkpoint "
-                    + "files out of the log directory.",
-                "Copy " + source + " into the __cluster_metadata-0 folder of " + node + ".")
-                .map(text -> Action.of(Action.Type.REPAIR_FILES, text)).toList())
-            .needs(Action.of(Action.Type.RESTART, ids,
-                "Start Kafka again. If a broker has the same wrong metadata, repeat these steps there."));
+            .needs(ids.stream().map(id -> Action.of(Action.Type.SHUT_DOWN, List.of(id), "")).toList())
+            .needs(Action.of(Action.Type.REPAIR_FILES, ids, "While Kafka is stopped, back up the __cluster_metadata-0 folder. "
+                + "Move its *.checkpoint files out of the log directory, except for 00000000000000000000-0000000000.checkpoint. "
+                + "Then copy " + source + " into it."))
+            .needs(Action.of(Action.Type.RESTART, ids, "Start Kafka again. Audit the brokers' metadata logs too, because they "
+                + "can have fetched the wrong checkpoint."));
     }
 
     // ---- with each other ----

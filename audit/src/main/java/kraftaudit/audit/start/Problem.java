@@ -145,9 +145,9 @@ public record Problem(String rule, Effect effect, int node, Where where, String 
             .needs(down.actions()));
     }
 
-    /** A note that is still worth a diagnosis, with the action of its fix. */
-    Problem pressing(Action action) {
-        return new Problem(rule, effect, node, where, what, fix, of(rule, Effect.AT_RISK, node, where, clause, List.of(action))
+    /** A note that is still worth a diagnosis, with the actions of its fix. */
+    Problem pressing(Action... actions) {
+        return new Problem(rule, effect, node, where, what, fix, of(rule, Effect.AT_RISK, node, where, clause, List.of(actions))
             .assessment(), clause);
     }
 

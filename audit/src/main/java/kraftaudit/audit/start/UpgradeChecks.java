@@ -182,11 +182,9 @@ public final class UpgradeChecks {
         if (migration.phase() == Migration.Phase.FINALISED) {
             return;
         }
-        Type type = migration.phase() == Migration.Phase.NOT_ENABLED ? Type.HOLD : Type.FOLLOW_UP;
-        Action step = Action.of(type, switch (migration.phase()) {
-            case NOT_ENABLED -> "Do not start any broker in KRaft mode, because it would abandon its partition folders. To begin "
-                + "the migration again, stop the controllers and move their log directories away. Then format them, and start "
-                + "them with zookeeper.metadata.migration.enable=true and zookeeper.connect.";
+        Action step = Action.of(Type.FOLLOW_UP, switch (migration.phase()) {
+            case NOT_ENABLED -> "To begin the migration again, stop the controllers and move their log directories away. Then "
+                + "format them, and start them with zookeeper.metadata.migration.enable=true and zookeeper.connect.";
             case WAITING -> "Set zookeeper.metadata.migration.enable=true and the controller settings on each broker that has "
                 + "not registered yet, and restart it. The controller also waits for brokers that are gone but still have "
                 + "replicas.";
@@ -195,9 +193,11 @@ public final class UpgradeChecks {
             default -> "Restart the controllers one by one without their migration and ZooKeeper settings. After that there is "
                 + "no way back to ZooKeeper.";
         });
-        List<Integer> restarted = migration.phase() == Migration.Phase.NOT_FINALISED ? Nodes.of(analysis).quorum().voters()
-            : migration.awaited();
-        Action next = type == Type.HOLD ? step : step.on(restarted).about(Purpose.Simple.MIGRATION);
+        boolean notEnabled = migration.phase() == Migration.Phase.NOT_ENABLED;
+        boolean ofControllers = notEnabled || migration.phase() == Migration.Phase.NOT_FINALISED;
+        Action restart = step.on(ofControllers ? Nodes.of(analysis).quorum().voters() : migration.awaited())
+            .about(Purpose.Simple.MIGRATION);
+        Action[] next = notEnabled ? new Action[] {noBrokerInKraftMode(), restart} : new Action[] {restart};
         if (asked && !Behaviour.HAS_ZOOKEEPER_MODE.isIn(release)) {
             blocks("Kafka " + release + " cannot start before the migration from ZooKeeper is finalised", next);
         }
@@ -207,6 +207,14 @@ public final class UpgradeChecks {
         found.add(Problem.ofCluster("N10", migration.isBeforeImport() ? Effect.AT_RISK : Effect.NOTE, state + ": " + progress,
             next).pressing(next).assessed(one -> one.saying(MigrationWords.headline(migration))
                 .because(IncidentWords.sentence(progress))));
+    }
+
+    /** A hold that names no node would also hold the controllers. */
+    private Action noBrokerInKraftMode() {
+        Nodes nodes = Nodes.of(analysis);
+        List<Integer> brokers = nodes.all().stream().filter(id -> !nodes.quorum().voters().contains(id)).toList();
+        return Action.of(brokers.isEmpty() ? Type.CHECK : Type.HOLD, brokers,
+            "Do not start any broker in KRaft mode, because it would abandon its partition folders.");
     }
 
     /** Whether it is a size of segments that earlier releases accepted, and this one refuses. */

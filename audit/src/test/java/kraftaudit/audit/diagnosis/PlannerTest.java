@@ -58,7 +58,11 @@ class PlannerTest {
     void theGateSeesTheRestartsOfAMigrationAndOfAWrongCheckpoint() throws Exception {
         assertEquals(List.of(new Step.Start(11), new Step.Start(12)),
             Planned.of(Path.of("src/test/captures/migration-2-dual-write")).effects(Step.Start.class));
-        assertEquals(List.of(new Step.Start(1)), Planned.of(Path.of("../samples/wrong-checkpoint")).effects(Step.Start.class));
+        assertEquals(List.of(new Step.Start(8)),
+            Planned.of(Path.of("src/test/captures/migration-not-enabled")).effects(Step.Start.class));
+        Planned checkpoint = Planned.of(Path.of("../samples/wrong-checkpoint"));
+        assertEquals(List.of(Type.SHUT_DOWN, Type.REPAIR_FILES, Type.RESTART), checkpoint.types());
+        assertEquals(List.of(new Step.Start(1)), checkpoint.effects(Step.Start.class));
     }
 
     @Test

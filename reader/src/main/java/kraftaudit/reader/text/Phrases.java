@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Searches a long text for any of several phrases. Java tries a pattern with alternatives at every character, which is ten times
+ * Searches a long text for any of several phrases. Java tries a pattern with alternatives at every character, which is much
  * slower than looking for the fixed text with which each alternative begins.
  */
 public final class Phrases {
