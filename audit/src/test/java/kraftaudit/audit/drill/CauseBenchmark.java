@@ -78,9 +78,7 @@ public final class CauseBenchmark {
         routine();
         capture();
         if (!bed.hasBeenCalm()) {
-            for (int i = 0; i < captures; i++) {
-                Files.move(Path.of(prefix + "-" + i), bed.machines.work().resolve("dropped-" + i));
-            }
+            dropFrom(0);
             return false;
         }
         for (List<Injection> act : script.acts()) {
@@ -88,9 +86,22 @@ public final class CauseBenchmark {
                 cure(List.of(inject(act.get(0))));
                 bed.clients.awaitWrites(Clients.partitions().get(0));
             }
-            perform(act);
+            int trusted = captures;
+            try {
+                perform(act);
+            } catch (Exception failure) {
+                // The cluster was not in the state that the truth of this act describes.
+                dropFrom(trusted);
+                throw failure;
+            }
         }
         return true;
+    }
+
+    private void dropFrom(int first) throws IOException {
+        for (int i = first; i < captures; i++) {
+            Files.move(Path.of(prefix + "-" + i), bed.machines.work().resolve("dropped-" + i));
+        }
     }
 
     private void perform(List<Injection> act) throws Exception {
@@ -164,6 +175,7 @@ public final class CauseBenchmark {
     }
 
     private void capture() throws Exception {
-        bed.capture(Path.of(prefix + "-" + captures++), release, List.copyOf(injected));
+        bed.capture(Path.of(prefix + "-" + captures), release, List.copyOf(injected));
+        captures++;
     }
 }

@@ -2,6 +2,7 @@ package kraftaudit.audit.drill;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -161,13 +162,9 @@ final class Saboteur {
     Damage endEachStart() throws Exception {
         int node = broker();
         bed.stop(node);
-        long limitMs = 0;
         for (int i = 0; i < PROBED_STARTS; i++) {
-            long begun = System.currentTimeMillis();
             Process brake = bed.startSlowly(node);
-            long takenMs = System.currentTimeMillis() - begun;
-            limitMs = i == 0 ? takenMs + 4_000 : limitMs;
-            Thread.sleep(Math.max(0, limitMs - takenMs));
+            Thread.sleep(3_000);
             machines.kill(List.of(node));
             brake.destroyForcibly();
         }
@@ -234,11 +231,18 @@ final class Saboteur {
     /** A record of 30 KB takes longer over the voter's link than its fetch may take. Small requests still get through. */
     Damage holdVoterBack() throws Exception {
         int node = follower();
-        bed.relay.throttle(node, 8);
+        String value = IntStream.range(100_000, 103_300).mapToObj(absent -> "0:" + absent).collect(Collectors.joining(","));
+        bed.relay.throttle(node, 2);
         bed.store(new ConfigResource(ConfigResource.Type.TOPIC, Clients.SCRATCH), "follower.replication.throttled.replicas",
-            IntStream.range(100_000, 103_300).mapToObj(absent -> "0:" + absent).collect(Collectors.joining(",")));
+            value);
         Thread.sleep(TROUBLE_MS);
-        return lasting(List.of(node), this::mend);
+        return lasting(List.of(node), () -> {
+            Path log = machines.data(node).resolve("__cluster_metadata-0/00000000000000000000.log");
+            if (Files.readString(log, StandardCharsets.ISO_8859_1).contains(value)) {
+                throw new IllegalStateException("voter " + node + " had caught up before the cure");
+            }
+            mend();
+        });
     }
 
     private void mend() throws Exception {
