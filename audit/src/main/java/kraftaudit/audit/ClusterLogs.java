@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.cluster.NodeLog;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.CopyHistory;
 
 /** Decides which text logs of a capture belong to which of its clusters. */
 final class ClusterLogs {
@@ -49,10 +51,17 @@ final class ClusterLogs {
         return byId;
     }
 
+    /** One of its nodes can have been formatted with another id. */
+    private static boolean isKnownIn(CaptureHistory cluster, String id) {
+        return cluster.clusterIds().contains(id) || Stream.concat(cluster.copies().stream().map(CopyHistory::id),
+            cluster.others().stream().map(CaptureHistory.OtherDirectory::id))
+            .anyMatch(copy -> copy.clusterId().equals(Optional.of(id)));
+    }
+
     /** Of several histories with one cluster id, the one with the node's copy. */
     private static Optional<CaptureHistory> owner(NodeLog log, List<CaptureHistory> all) {
         List<CaptureHistory> possible = all.stream()
-            .filter(cluster -> log.clusterId().map(cluster.clusterIds()::contains).orElse(all.size() == 1)).toList();
+            .filter(cluster -> log.clusterId().map(id -> isKnownIn(cluster, id)).orElse(all.size() == 1)).toList();
         return possible.stream().filter(cluster -> cluster.copies().stream()
             .anyMatch(copy -> copy.id().nodeId().equals(log.nodeId()))).findFirst().or(() -> possible.stream().findFirst());
     }

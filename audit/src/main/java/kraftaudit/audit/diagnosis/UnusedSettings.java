@@ -45,6 +45,7 @@ public final class UnusedSettings {
         NOT_OWN("which may not be the file that the node uses", "which may not be the files that the nodes use"),
         NO_OWNER("for which it is not clear which node uses it", "for which it is not clear which nodes use them"),
         DIFFERS("which differs from another settings file of its node", "which differ from other settings files of their nodes"),
+        SAME_ID("which has the node.id of a node with another role", "which have the node.id of a node with another role"),
         UNREADABLE("which could not be read", "which could not be read"),
         LOOKALIKE("which looks like settings, but is not named like them (give it as a PATH)",
             "which look like settings, but are not named like them (give them as PATHs)"),
@@ -160,6 +161,11 @@ public final class UnusedSettings {
         }
         if (examined.contains(reading.value().get().values())) {
             return Optional.empty();
+        }
+        ServerSettings own = reading.value().get();
+        if (inUse.stream().anyMatch(other -> own.nodeId().isPresent() && other.nodeId().equals(own.nodeId())
+            && other.isBroker() != own.isBroker() && other.isController() != own.isController())) {
+            return Optional.of(Reason.SAME_ID);
         }
         boolean hasNoOwner = file.kind() == FileKind.FOREIGN || use.withoutOwner().contains(file.name());
         return Optional.of(hasNoOwner ? Reason.NO_OWNER : Reason.DIFFERS);

@@ -57,12 +57,42 @@ public final class CapturedNodes {
 
     /**
      * Returns the clusters without those that are only further disks of a node in another cluster. Such a disk has another
-     * cluster id than the node's metadata log, or one of the two has none.
+     * cluster id than the node's metadata log, or one of the two has none. Nor is a node a cluster if it has no record, and calls
+     * the controllers of another.
      */
     public static List<CaptureHistory> withWholeNodes(List<CaptureHistory> clusters, List<CapturedFile> others) {
-        if (clusters.size() == 1) {
-            return clusters;
+        return clusters.size() == 1 ? clusters : new CapturedNodes(withAllDisks(clusters, others), others).withNewcomers();
+    }
+
+    /** A node that was formatted with another cluster id gets no record, and only its settings tie it to a quorum. */
+    private List<CaptureHistory> withNewcomers() {
+        List<CaptureHistory> left = new ArrayList<>(clusters);
+        for (CaptureHistory host : clusters.stream().filter(CapturedNodes::hasRecords).toList()) {
+            List<CaptureHistory> guests = left.stream().filter(one -> !hasRecords(one) && wantsToJoin(one, host)).toList();
+            left.removeIf(one -> guests.stream().anyMatch(guest -> guest == one));
+            List<CaptureHistory> all = Stream.concat(Stream.of(host), guests.stream()).toList();
+            left.replaceAll(one -> one != host || guests.isEmpty() ? one : new CaptureHistory(host.clusterIds(),
+                all.stream().flatMap(part -> part.copies().stream()).toList(), host.branches(),
+                all.stream().flatMap(part -> part.others().stream()).toList(), host.conflict(), host.tiedByIdOnly(),
+                host.options()));
         }
+        return List.copyOf(left);
+    }
+
+    private static boolean hasRecords(CaptureHistory cluster) {
+        return cluster.copies().stream().anyMatch(copy -> !copy.held().isEmpty() || !copy.checkpoints().isEmpty());
+    }
+
+    /** With partitions or the id of one of its nodes, it can as well be from another cluster with the same addresses. */
+    private boolean wantsToJoin(CaptureHistory guest, CaptureHistory host) {
+        List<String> controllers = all(host).stream().flatMap(node -> node.settings().stream())
+            .flatMap(settings -> settings.controllers().stream()).toList();
+        List<Integer> taken = all(host).stream().map(NodeCopy::id).toList();
+        return !all(guest).isEmpty() && all(guest).stream().allMatch(node -> !taken.contains(node.id()) && !node.hasFolders()
+            && node.settings().stream().flatMap(own -> own.controllers().stream()).anyMatch(controllers::contains));
+    }
+
+    private static List<CaptureHistory> withAllDisks(List<CaptureHistory> clusters, List<CapturedFile> others) {
         CapturedNodes nodes = new CapturedNodes(clusters, others);
         List<CaptureHistory> parts = clusters.stream().filter(one -> one.copies().isEmpty() && nodes.all(one).isEmpty()
             && scans(one).allMatch(scan -> scan.directory().one(FileKind.BROKER_CHECKPOINT).isPresent())).toList();

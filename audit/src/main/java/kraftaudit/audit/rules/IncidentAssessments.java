@@ -113,8 +113,11 @@ final class IncidentAssessments {
         }
         long from = silences.get(0).began().time();
         long until = replaced.stream().mapToLong(absence -> absence.notice().back().orElseThrow()).max().orElseThrow();
-        String how = replaced.stream().allMatch(absence -> absence.cause() == CauseKind.KILLED) ? "was killed or lost power"
-            : "restarted without a controlled shutdown";
+        String how = "restarted without a controlled shutdown";
+        if (replaced.stream().allMatch(absence -> absence.family() == CauseKind.KILLED)) {
+            boolean powerless = replaced.stream().anyMatch(absence -> absence.cause() == CauseKind.POWER_LOSS);
+            how = powerless ? "lost power" : "was killed or lost power";
+        }
         String headline = "The whole cluster was down for up to " + TimeWords.lasted(until - from) + ", starting at "
             + TimeWords.second(from) + ": every node " + how + ".";
         return incident.offline().isEmpty() ? List.of(headline)

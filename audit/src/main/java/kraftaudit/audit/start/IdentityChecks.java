@@ -87,8 +87,8 @@ final class IdentityChecks {
 
     /** A node that was formatted with another cluster id has no log, and only its settings tie it to a quorum. */
     private boolean isItsController(NodeCopy other) {
-        return node.metadataEnd() == 0 && other.settings().filter(ServerSettings::isController).map(QuorumChecks::controllers)
-            .filter(theirs -> node.node().settings().map(QuorumChecks::controllers)
+        return node.metadataEnd() == 0 && other.settings().filter(ServerSettings::isController).map(ServerSettings::controllers)
+            .filter(theirs -> node.node().settings().map(ServerSettings::controllers)
                 .filter(ours -> !Collections.disjoint(ours, theirs)).isPresent()).isPresent();
     }
 

@@ -103,12 +103,6 @@ final class QuorumChecks {
             .anyMatch(listener -> listener.endsWith(asked));
     }
 
-    /** Host and port of each controller that a node asks for the leader. */
-    static List<String> controllers(ServerSettings settings) {
-        return settings.list(settings.list(SERVERS).isEmpty() ? VOTERS : SERVERS).stream()
-            .map(address -> address.substring(address.indexOf('@') + 1)).toList();
-    }
-
     static Optional<Problem> settings(Analysis analysis, BrokerCopy node, ServerSettings settings) {
         boolean refused = Optional.ofNullable(ClusterSettings.of(analysis).byId().get(node.id()))
             .filter(own -> !own.acceptance().refusals().isEmpty()).isPresent();
@@ -127,7 +121,7 @@ final class QuorumChecks {
                 + (known.size() == 1 ? ", but the only voter is " : ", but the voters are ") + Names.nodes("node", known)
                 + (settings.isController() ? ". A node without the metadata could become the leader" : ""), fix));
         }
-        return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, controllers(settings)))
+        return ports(analysis, settings).filter(wrong -> !isForwarded(analysis, settings.controllers()))
             .map(wrong -> Problem.of("N09", settings.isController() ? Effect.BROKEN : Effect.REFUSES, node, wrong, fix));
     }
 
@@ -137,7 +131,7 @@ final class QuorumChecks {
      */
     private static boolean isForwarded(Analysis analysis, List<String> addresses) {
         boolean brokerIsOnline = analysis.settings().entrySet().stream()
-            .filter(ofNode -> controllers(ofNode.getValue()).equals(addresses))
+            .filter(ofNode -> ofNode.getValue().controllers().equals(addresses))
             .flatMap(ofNode -> analysis.replicas().node(ofNode.getKey()).stream())
             .anyMatch(node -> node.changing() && node.phase() == Broker.Phase.ONLINE);
         if (brokerIsOnline || QuorumSigns.atEnd(analysis).isTooSlow()) {
@@ -148,7 +142,7 @@ final class QuorumChecks {
             .map(registration -> registration.value(Brokers.INCARNATION).toString()).collect(Collectors.toSet());
         return analysis.textLogs().nodes().stream().flatMap(log -> log.processes().stream())
             .filter(process -> process.incarnations().stream().anyMatch(registered::contains))
-            .anyMatch(process -> process.settings().map(QuorumChecks::controllers).equals(Optional.of(addresses)));
+            .anyMatch(process -> process.settings().map(ServerSettings::controllers).equals(Optional.of(addresses)));
     }
 
     /** Another host can be an alias or a load balancer, so only a wrong port on a controller's own host counts. */
@@ -158,7 +152,7 @@ final class QuorumChecks {
                 .flatMap(one -> one.list("listeners").stream()
                 .filter(listener -> one.list("controller.listener.names").contains(listener.split(":", 2)[0]))
                 .map(listener -> listener.replaceFirst(".*://", "")))).distinct().toList();
-        List<String> asked = controllers(settings);
+        List<String> asked = settings.controllers();
         boolean wrong = !asked.isEmpty() && asked.stream().allMatch(address ->
             right.stream().anyMatch(one -> one.startsWith(address.replaceFirst("[0-9]+$", "")))
                 && right.stream().noneMatch(one -> one.endsWith(address.replaceFirst(".*:", ":"))));

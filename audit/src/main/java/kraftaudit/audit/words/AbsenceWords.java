@@ -59,6 +59,12 @@ public final class AbsenceWords {
         String log = "The text log of " + node;
         Optional<LogLine> calls = absence.calls().map(FailedCalls::line);
         Optional<LogLine> reported = absence.reported().map(LogEvent::line);
+        if (absence.cause() == CauseKind.FROZEN && reported.isEmpty() && absence.notice().pause().isPresent()) {
+            return Optional.of("A controller writes to the metadata log even when it is idle, but "
+                + names.apply(List.of(absence.culprit())) + " wrote nothing for " + TimeWords.lasted(absence.frozenFor()
+                .orElseThrow()) + ", and then found that heartbeats were overdue (metadata offset "
+                + absence.notice().at().offset() + ").");
+        }
         if (absence.isCausedByLeader()) {
             return calls.map(line -> "Requests from several nodes to " + names.apply(List.of(absence.culprit())) + " timed out ("
                 + line + ").");

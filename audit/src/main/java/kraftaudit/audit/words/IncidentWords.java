@@ -12,6 +12,8 @@ import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.health.Reach;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.Notice;
+import kraftaudit.replay.nodes.Standstill;
 import kraftaudit.replay.state.Origin;
 
 /** An incident in words. Clauses have no full stop. */
@@ -131,9 +133,12 @@ public final class IncidentWords {
     /** Nobody is fenced without a quorum leader, so an outage that the next leader finds can have begun with the last one. */
     private static Optional<Long> silentSince(Incident incident, Reach outage) {
         long logged = outage.from().orElseThrow().timestamp();
-        return incident.of(Episode.Type.NO_QUORUM_LEADER).stream()
+        Stream<Long> leaderless = incident.of(Episode.Type.NO_QUORUM_LEADER).stream()
             .filter(silence -> logged - silence.until(incident.until()).timestamp() <= Absences.FENCED_WITHIN_MS)
-            .map(silence -> silence.began().time()).filter(from -> from < logged && !isCut(incident)).findFirst();
+            .map(silence -> silence.began().time());
+        Stream<Long> paused = incident.absences().stream().flatMap(absence -> absence.notice().pause().stream())
+            .map(Notice.Pause::time).filter(still -> still.explains(logged)).map(Standstill::from);
+        return Stream.concat(leaderless, paused).filter(from -> from < logged && !isCut(incident)).findFirst();
     }
 
     /** For how long the partitions of an outage were in it; empty if no time passed. */

@@ -1,14 +1,15 @@
 package kraftaudit.audit.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.Captures;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.replay.cluster.LogZones;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.lives.LogScanner;
@@ -83,6 +87,39 @@ class NodeStatesTest {
     private static Stream<String> cutShort(List<String> start, int minute) {
         return start.stream().takeWhile(line -> !line.startsWith("[2026-12-29 06:55"))
             .map(line -> line.replace("[2026-12-29 06:54:", "[2026-12-29 06:" + minute + ":"));
+    }
+
+    /** The process got SIGSTOP for 14 s at 21:13:52, 21:14:12 and 21:14:32. */
+    @Test
+    void onlyVoterThatWritesNothingAndThenFencesItsBrokerWasFrozen() throws Exception {
+        Captures.unpack(Path.of("src/test/packed/stalled-vm.tar.xz"), folder);
+        Analysis analysis = Pipe.load(List.of(folder), Pipe.Settings.defaults().withoutTextLogs()).analyses().get(0);
+
+        assertEquals(List.of("FROZEN 21:13:52 14", "FROZEN 21:14:12 14", "FROZEN 21:14:32 14"),
+            Histories.of(analysis).chronicle().faults().stream().map(fault -> fault.cause() + " "
+                + LocalTime.ofSecondOfDay(fault.from() / 1000 % 86_400) + " " + fault.frozenFor().orElseThrow() / 1000).toList());
+    }
+
+    @Test
+    void nodeThatFencesItsOwnBrokerAndEndsWasShutDown() throws Exception {
+        assertEquals(List.of(), fields(audit(archive("stop-without-topics")).get("diagnoses"), "urgency"));
+    }
+
+    @Test
+    void newBrokerWithAnotherClusterIdIsNoClusterOfItsOwn() throws Exception {
+        JsonNode audit = audit("src/test/packed/new-broker-other-id.tar.xz");
+
+        assertEquals(1, audit.at("/answers/clusters").size());
+        assertEquals(List.of("1 UP LEADS", "2 FAILED_START NONE"), states(audit));
+        assertEquals(List.of("DOWN [2]"), fields(audit.get("diagnoses"), "urgency", "nodes"));
+    }
+
+    @Test
+    void brokerWithTheIdOfAVoterDoesNotTakeThatVoterDown() throws Exception {
+        JsonNode audit = audit(archive("broker-id-is-voter"));
+
+        assertEquals(List.of("0 UP LEADS"), states(audit));
+        assertEquals("DOWN SETTING []", first(audit));
     }
 
     @Test

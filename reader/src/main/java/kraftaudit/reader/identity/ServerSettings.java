@@ -158,4 +158,11 @@ public record ServerSettings(SortedMap<String, String> values, Form form, Sorted
         return unresolved ? List.of() : Stream.concat(list("metadata.log.dir").stream(), data.stream())
             .map(path -> path.replaceFirst("(?<=.)/$", "")).distinct().toList();
     }
+
+    /** Host and port of each controller that the node asks for the leader. */
+    public List<String> controllers() {
+        List<String> servers = list("controller.quorum.bootstrap.servers");
+        return (servers.isEmpty() ? list("controller.quorum.voters") : servers).stream()
+            .map(address -> address.substring(address.indexOf('@') + 1)).toList();
+    }
 }

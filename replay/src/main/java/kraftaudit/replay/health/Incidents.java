@@ -72,7 +72,7 @@ public final class Incidents {
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
         Absences absences = Absences.of(history, logs);
-        Notices notices = new Notices(absences, health, quorum);
+        Notices notices = new Notices(absences, new Pauses(history), health, quorum);
         Incidents incidents = new Incidents(end, new IncidentFacts(history, changes, end, notices),
             new Intent(history, quorum, absences.terms(), notices), notices);
         incidents.brokersAndPartitions(health);

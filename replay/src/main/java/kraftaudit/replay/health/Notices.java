@@ -19,6 +19,7 @@ import kraftaudit.replay.nodes.Notice;
 /** Hands the episodes of nodes to the history of nodes, which explains them. */
 final class Notices {
     private final Absences absences;
+    private final Pauses pauses;
     /** The times when each broker was down, by their first offset. */
     private final Map<Integer, TreeMap<Long, Episode>> downs = new HashMap<>();
     /** The phases in which brokers had none of the log directories of the phase before. */
@@ -30,7 +31,8 @@ final class Notices {
     private final List<Absence> standstills;
 
     /** @param quorum see {@link QuorumHealth} */
-    Notices(Absences absences, Health health, List<Episode> quorum) {
+    Notices(Absences absences, Pauses pauses, Health health, List<Episode> quorum) {
+        this.pauses = pauses;
         this.absences = absences;
         silences = Episode.only(Episode.Type.NO_QUORUM_LEADER, quorum);
         standstills = silences.isEmpty() ? List.of()
@@ -74,7 +76,7 @@ final class Notices {
         OptionalLong back = episode.ended().stream().mapToLong(Cause::time).findFirst();
         return explained.computeIfAbsent(episode, any -> Optional.of(absences.explain(
             new Notice(episode.node(), type.get(), episode.from(), back, endsWithNewDisks(episode),
-                upSince.getOrDefault(episode, -1L)))));
+                upSince.getOrDefault(episode, -1L), episode.isFailure() ? pauses.before(episode.from()) : Optional.empty()))));
     }
 
     /** When the quorum next lost a leader that had served for long enough to miss every broker that was down at a time. */

@@ -120,8 +120,9 @@ final class Burst {
 
     private static RootException cleaned(Thrown root, UnaryOperator<String> cleaner) {
         String type = root.simpleType();
-        return new RootException(type.substring(0, Math.min(type.length(), 100)), cleaner.apply(root.message()),
-            root.thrownIn());
+        // Log4j 2 prints "null" for an exception without a message.
+        String message = root.message().equals("null") ? "" : cleaner.apply(root.message());
+        return new RootException(type.substring(0, Math.min(type.length(), 100)), message, root.thrownIn());
     }
 
     Key key() {

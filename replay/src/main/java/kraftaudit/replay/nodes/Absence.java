@@ -201,7 +201,8 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     }
 
     Optional<Standstill> standstill() {
-        return reported.flatMap(Standstill::of).filter(still -> still.explains(notice.time()));
+        return reported.flatMap(Standstill::of).filter(still -> still.explains(notice.time()))
+            .or(() -> notice.pause().map(Notice.Pause::time));
     }
 
     /** Whether something shows that it was not part of planned work. */

@@ -25,6 +25,8 @@ public final class Absences {
     /** A silent broker is fenced within this time: its session of 9 s, or 18 s with Strimzi, and perhaps an election. */
     public static final long FENCED_WITHIN_MS = 25_000;
     private static final long RESTARTED_WITHIN_MS = 10 * 60_000;
+    /** A broker without partitions stops within this time, and then its controller does. */
+    private static final long SHUTDOWN_MS = 5_000;
 
     private final List<Term> terms;
     private final TextLogs logs;
@@ -67,10 +69,31 @@ public final class Absences {
     private Absence withTerm(Notice notice, Optional<Term> lostTerm) {
         Absence open = Absence.unexplained(notice, lostTerm);
         Absence absence = told(notice).map(log -> onsets.date(explain(open, log), log)).filter(Absences::isTold).findFirst()
-            .orElseGet(() -> ended(open, Optional.empty(), List.of()));
+            .orElseGet(() -> untold(open));
+        if (notice.type() == Notice.Type.STALL && notice.pause().isPresent() && absence.reported().isEmpty()) {
+            Notice.Pause pause = notice.pause().get();
+            return open.as(CauseKind.FROZEN).causedBy(pause.leader()).dated(Onset.at(pause.time().from()));
+        }
         // A disk is often replaced because it has failed, and then that is the cause.
         boolean halted = absence.ending().filter(Ending::isFailure).isPresent();
         return notice.newDisks() && !halted ? absence.as(CauseKind.DISK_REPLACED) : absence;
+    }
+
+    /**
+     * What the metadata log alone shows. A process that is killed cannot fence its own broker, so one that does that just before
+     * its term ends has shut down.
+     */
+    private Absence untold(Absence open) {
+        Notice notice = open.notice();
+        int begun = termsBy(notice.time());
+        if (notice.type() == Notice.Type.DOWN && notice.pause().isEmpty() && begun > 0) {
+            Term term = terms.get(begun - 1);
+            boolean ends = term.paced() && term.successor().isPresent() && term.last() - notice.time() <= SHUTDOWN_MS;
+            if (term.leader() == notice.node() && term.epoch() == notice.at().epoch() && ends) {
+                return open.as(CauseKind.STOPPED);
+            }
+        }
+        return ended(open, Optional.empty(), List.of());
     }
 
     /** Why the calls of a node to the active controller failed at a time, whether or not it was fenced for that. */

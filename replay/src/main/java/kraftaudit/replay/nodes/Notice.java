@@ -1,5 +1,6 @@
 package kraftaudit.replay.nodes;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.replay.state.Origin;
 
@@ -10,10 +11,15 @@ import kraftaudit.replay.state.Origin;
  * @param back     when it was over, in milliseconds since 1970; empty if it lasts when the log ends
  * @param newDisks whether the broker came back with none of the log directories that it had before
  * @param upSince  when it had come back from the absence before this one; negative if there was none
+ * @param pause    what came just before that record
  */
-public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks, long upSince) {
+public record Notice(int node, Type type, Origin at, OptionalLong back, boolean newDisks, long upSince, Optional<Pause> pause) {
     Notice(int node, Type type, Origin at, OptionalLong back) {
-        this(node, type, at, back, false, -1);
+        this(node, type, at, back, false, -1, Optional.empty());
+    }
+
+    /** The leader of the quorum stood still, and found the sessions of its brokers expired when it went on. */
+    public record Pause(int leader, Standstill time) {
     }
 
     /** How it shows. */

@@ -161,7 +161,7 @@ class AbsencesTest {
         Absences absences = new Absences(List.of(new Term(11, 1, ZERO, at(80), OptionalLong.of(at(84)), true),
             new Term(2, 2, at(84), at(120), OptionalLong.empty(), true)), TextLogs.NONE, Map.of());
         Notice notice = new Notice(11, Notice.Type.FAILURE, new Origin(50, 2, at(100), false), OptionalLong.empty(), false,
-            at(upSince));
+            at(upSince), Optional.empty());
         assertEquals(expected, absences.explain(notice).lostTerm().isPresent());
     }
 
