@@ -57,7 +57,8 @@ public enum QuorumEnd {
     private static boolean wasShutDownInOrder(Analysis analysis, Nodes nodes) {
         boolean planned = analysis.incidents().stream()
             .anyMatch(incident -> incident.type() == Incident.Type.FULL_SHUTDOWN && incident.lasts());
-        return planned || !nodes.brokers().isEmpty()
+        boolean isStarting = nodes.brokers().stream().anyMatch(id -> nodes.liveness(id) == Liveness.RUNNING);
+        return planned && !isStarting || !nodes.brokers().isEmpty()
             && nodes.brokers().stream().allMatch(id -> nodes.liveness(id) == Liveness.STOPPED_CLEANLY);
     }
 }

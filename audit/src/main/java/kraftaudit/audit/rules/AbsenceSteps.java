@@ -15,7 +15,7 @@ final class AbsenceSteps {
     static List<Action> whileAway(Absence absence) {
         List<Integer> ids = List.of(absence.culprit());
         Action check = Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()));
-        if (absence.cause() != CauseKind.FROZEN || absence.isCausedByLeader()) {
+        if (absence.cause() != CauseKind.FROZEN || absence.isCausedByLeader() || absence.hasWoken()) {
             return List.of(check);
         }
         return List.of(check, Action.of(Action.Type.CHECK, ids, "If Kafka stays frozen, kill it. Before you restart this node, "

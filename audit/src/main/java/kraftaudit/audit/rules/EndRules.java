@@ -21,6 +21,7 @@ import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.start.NextStart;
 import kraftaudit.audit.start.Problem;
 import kraftaudit.audit.words.AbsenceWords;
@@ -119,7 +120,8 @@ final class EndRules {
             // Other rules report a node that the metadata log shows to be away, and those that are down with the quorum.
             boolean withQuorum = quorum.hasNoLeader() && node.liveness().mayBeDown()
                 && away.isPartOfLoss(id) || last.isPresent() && away.of(id).contains(Shared.NODES_DOWN);
-            boolean reported = withQuorum || !away.incidents(id).isEmpty();
+            boolean reported = withQuorum && (QuorumEnd.of(analysis) != QuorumEnd.NO_TROUBLE
+                || !Histories.of(analysis).isAnySeenRunning()) || !away.incidents(id).isEmpty();
             if (!reported && last.isPresent()) {
                 reportAway(Nodes.of(analysis), node, last.get(), verdict);
             } else if (!withQuorum && !node.liveness().mayBeDown()) {

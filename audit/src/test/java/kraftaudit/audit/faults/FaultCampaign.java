@@ -8,17 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.NothingFound;
 
 /**
- * {@code FaultCampaign FIRST COUNT} judges histories, and prints each failure and how many histories break each invariant.
+ * {@code FaultCampaign FIRST COUNT} judges histories on all cores, and prints the failures and their number by invariant.
  * {@code FaultCampaign SEED keep FOLDER} writes the files of one history.
  */
 public final class FaultCampaign {
+    private static final Path MEMORY = Path.of("/dev/shm");
+
     private FaultCampaign() {
     }
 
@@ -32,22 +36,32 @@ public final class FaultCampaign {
             System.out.println(history);
             return;
         }
-        Map<String, Integer> totals = new TreeMap<>();
-        Path folder = Files.createTempDirectory("faults");
-        for (long seed = first; seed < first + Long.parseLong(args[1]); seed++) {
-            History history = new History(seed);
-            List<Judge.Breach> breaches = judge(history, less(seed), folder, UnaryOperator.identity());
-            Stream<String> broken = breaches.stream().map(breach -> breach.invariant() + " " + breach.command()).distinct();
-            Stream.concat(broken, Stream.of(breaches.isEmpty() ? "passed" : "failed"))
-                .forEach(mark -> totals.merge(mark, 1, Integer::sum));
-            if (!breaches.isEmpty()) {
-                System.out.println(seed + " " + less(seed) + " " + history);
-                breaches.forEach(breach -> System.out.println("    " + breach.invariant() + " " + breach.command() + " "
-                    + breach.what()));
-            }
+        Map<String, Integer> totals = new ConcurrentSkipListMap<>();
+        AtomicLong next = new AtomicLong(first);
+        long count = Long.parseLong(args[1]);
+        LongStream.range(0, count).parallel().forEach(any -> marks(next.getAndIncrement())
+            .forEach(mark -> totals.merge(mark, 1, Integer::sum)));
+        totals.forEach((mark, times) -> System.out.println(times + "\t" + mark));
+    }
+
+    /** Judges one history, prints its failures, and returns what to count. */
+    private static List<String> marks(long seed) {
+        History history = new History(seed);
+        List<Judge.Breach> breaches;
+        try {
+            Path folder = Files.isWritable(MEMORY) ? Files.createTempDirectory(MEMORY, "faults")
+                : Files.createTempDirectory("faults");
+            breaches = judge(history, less(seed), folder, UnaryOperator.identity());
+            Files.delete(folder);
+        } catch (IOException | NothingFound failed) {
+            throw new IllegalStateException("seed " + seed, failed);
         }
-        Files.delete(folder);
-        totals.forEach((mark, count) -> System.out.println(count + "\t" + mark));
+        if (!breaches.isEmpty()) {
+            System.out.println(seed + " " + less(seed) + " " + history + breaches.stream().map(breach -> "\n    "
+                + breach.invariant() + " " + breach.command() + " " + breach.what()).collect(Collectors.joining()));
+        }
+        Stream<String> broken = breaches.stream().map(breach -> breach.invariant() + " " + breach.command()).distinct();
+        return Stream.concat(broken, Stream.of(breaches.isEmpty() ? "passed" : "failed")).toList();
     }
 
     /** Each history is also judged without one source. */

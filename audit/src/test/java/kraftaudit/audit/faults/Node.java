@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import kraftaudit.production.Agenda;
@@ -39,7 +38,7 @@ final class Node {
     long lastLine;
     private final Agenda agenda;
     /** When it repeats each kind of failed call to each node. */
-    private final Map<List<Object>, Long> retries = new HashMap<>();
+    private final Map<Integer, Long> retries = new HashMap<>();
 
     /** What its process does. Its ports are open from {@code JOINING} on. */
     enum Phase {
@@ -82,7 +81,7 @@ final class Node {
 
     /** Whether it is time to log a call that keeps failing: some time after it began to, and then at an interval. */
     boolean isDue(Line line, Node peer, long first, long interval) {
-        List<Object> call = List.of(line, peer.id);
+        Integer call = line.ordinal() << Short.SIZE | peer.id;
         Long next = retries.get(call);
         if (next == null || agenda.now() - next > Cluster.TICK) {
             next = agenda.now() + first;

@@ -48,13 +48,22 @@ final class Quorum {
     }
 
     private boolean hasMajority(Node node) {
-        return 2 * reachedBy(node).size() > voters.size();
+        int reached = 0;
+        for (Node voter : voters) {
+            reached += node.reaches(voter) ? 1 : 0;
+        }
+        return 2 * reached > voters.size();
     }
 
     /** The leader, if it can commit. */
     Optional<Node> leader() {
-        return voters.stream().filter(node -> node.leader == node.id && node.epoch == epoch() && hasMajority(node)
-            && agenda.now() - node.inTouch < RESIGNS_AFTER).findFirst();
+        for (Node node : voters) {
+            if (node.leader == node.id && node.epoch == epoch() && hasMajority(node)
+                && agenda.now() - node.inTouch < RESIGNS_AFTER) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the other voters could keep a leader. */

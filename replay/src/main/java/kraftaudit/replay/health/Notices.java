@@ -123,7 +123,7 @@ final class Notices {
     /** Whether the quorum had no leader from the moment when a node stood still. No record can name that node. */
     private static boolean haltedQuorum(Absence still, Episode episode) {
         return episode.type() == Episode.Type.NO_QUORUM_LEADER && !episode.lasts()
-            && Math.abs(still.from() - episode.began().time()) <= Thresholds.ELECTION
+            && still.covers(episode.began().time()) && episode.began().time() - still.from() <= Thresholds.ELECTION
             && still.notice().back().orElseThrow() >= episode.ended().orElseThrow().time() - Thresholds.ELECTION;
     }
 

@@ -68,8 +68,7 @@ final class Parts {
         Predicate<Absence> own = cause -> shown.stream().anyMatch(cause::isSameAs)
             || cause.notice().at().equals(episode.trigger().at()) && cause.node() == episode.trigger().node();
         long began = episode.began().time();
-        Predicate<Absence> away = cause -> cause.workedUntil() <= began + Thresholds.ELECTION
-            && began <= cause.notice().back().orElse(began);
+        Predicate<Absence> away = cause -> cause.covers(began);
         return Stream.of(own, away.and(cause -> isNeeded(cause.node(), episode)), away.and(cause -> !isSilence(episode)))
             .flatMap(test -> possible.stream().filter(test).reduce((earlier, later) -> later).stream()).findFirst();
     }

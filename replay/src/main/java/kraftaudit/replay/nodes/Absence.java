@@ -30,13 +30,16 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     }
 
     Absence dated(Onset other) {
-        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, onset.refined(other));
+        return at(onset.refined(other));
+    }
+
+    Absence at(Onset other) {
+        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, other);
     }
 
     /** It cannot have begun before the node's last sign of life. */
     Absence notBefore(long alive) {
-        Onset later = alive - onset.time() > NodeStates.SAME_MOMENT_MS ? Onset.at(alive) : onset;
-        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, later);
+        return alive - onset.time() > NodeStates.SAME_MOMENT_MS ? at(Onset.at(alive)) : this;
     }
 
     Absence as(CauseKind kind) {
@@ -136,7 +139,17 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** Whether it has failed while its text log shows no end of the process: it is unheard, or refuses connections. */
     public boolean isSilent() {
-        return isUnheard() || cause == CauseKind.KILLED && calls.isPresent();
+        return isUnheard() && !hasWoken() || cause == CauseKind.KILLED && calls.isPresent();
+    }
+
+    /** Whether a frozen process has gone on. Its broker is still fenced if the quorum has had no leader since. */
+    public boolean hasWoken() {
+        return standstill().isPresent();
+    }
+
+    /** Whether it can have begun by a time, and had not ended. */
+    public boolean covers(long time) {
+        return workedUntil() <= time + NodeStates.SAME_MOMENT_MS && time <= notice.back().orElse(time);
     }
 
     /** Whether it began some time before {@link #from}, because nothing dates it but the moment when it was missed. */

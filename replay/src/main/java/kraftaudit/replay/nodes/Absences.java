@@ -47,7 +47,7 @@ public final class Absences {
         this.sightings = Map.copyOf(sightings);
         contacts = new Contacts(logs);
         stalls = new Stalls(this.terms, logs, contacts, this::whySilent);
-        onsets = new Onsets(contacts, this.sightings);
+        onsets = new Onsets(this.terms, contacts, this.sightings);
         lostLeads = List.copyOf(findLostLeads());
         wrongAddresses = List.copyOf(WrongAddress.of(logs, contacts));
     }
@@ -214,7 +214,7 @@ public final class Absences {
                 if (wasLed && fetchedSince && served) {
                     stalls.byNetwork(Absence.unexplained(notice, Optional.empty()), until)
                         .filter(absence -> absence.cause() == CauseKind.CUT_OFF && !absence.isCausedByLeader())
-                        .ifPresent(found::add);
+                        .map(absence -> onsets.date(absence, log)).ifPresent(found::add);
                 }
             }
         }

@@ -211,6 +211,13 @@ final class Contacts {
             .mapToLong(failed -> failed.last().millis()).max();
     }
 
+    /** The beginning of other nodes' timeouts with a controller, if they began in a period and went on until its end. */
+    OptionalLong firstTimeoutTo(int node, long from, long until) {
+        return all.stream().filter(call -> call.caller() != node && call.isToController()).filter(call -> call.goesOnAt(until))
+            .map(Call::failed).filter(failed -> failed.peer() == node && failed.timedOut() && failed.first().millis() > from)
+            .mapToLong(failed -> failed.first().millis()).min();
+    }
+
     private static boolean beganIn(FailedCalls failed, long from, long elected) {
         return failed.last().millis() > from && failed.first().millis() < elected + SOON_MS;
     }

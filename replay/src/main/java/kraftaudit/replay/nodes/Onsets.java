@@ -1,18 +1,22 @@
 package kraftaudit.replay.nodes;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.NodeLog;
 
 /** Dates an absence whose cause is known. The metadata log only shows when the node was missed, or when it came back. */
 final class Onsets {
+    private final List<Term> terms;
     private final Contacts contacts;
     private final Map<Integer, Sighting> sightings;
 
     /** @param sightings by node id */
-    Onsets(Contacts contacts, Map<Integer, Sighting> sightings) {
+    Onsets(List<Term> terms, Contacts contacts, Map<Integer, Sighting> sightings) {
+        this.terms = terms;
         this.contacts = contacts;
         this.sightings = sightings;
     }
@@ -26,22 +30,47 @@ final class Onsets {
             default -> Optional.empty();
         };
         Absence dated = onset.map(absence::dated).orElse(absence);
+        if (absence.cause() == CauseKind.CUT_OFF && !absence.isCausedByLeader() && absence.lostTerm().isEmpty()) {
+            return apartFromQuorum(dated);
+        }
         boolean fellSilent = absence.cause() == CauseKind.KILLED && !absence.isKilledInShutdown()
-            || absence.cause() == CauseKind.FROZEN && absence.lasts() && !absence.isCausedByLeader();
+            || absence.cause() == CauseKind.FROZEN && absence.lasts() && absence.isSilent() && !absence.isCausedByLeader();
         return fellSilent ? dated.notBefore(lastLine(absence, log)) : dated;
+    }
+
+    /**
+     * Without a leader, the calls of every node fail and every log stands still, so neither dates a cut. Only the calls of the
+     * others to that node do, or else the next election.
+     */
+    private Absence apartFromQuorum(Absence cut) {
+        Optional<Term> lost = leaderlessAfter(cut.from());
+        if (lost.isEmpty()) {
+            return cut;
+        }
+        long elected = lost.get().successor().orElseThrow();
+        long missed = contacts.firstTimeoutTo(cut.node(), lost.get().last() - Contacts.REPEATED_WITHIN_MS, elected)
+            .orElse(elected);
+        return missed - cut.from() <= Contacts.REPEATED_WITHIN_MS ? cut : cut.at(Onset.by(missed));
+    }
+
+    /** The term before a time without a leader, if a moment is in that time or just before it. */
+    private Optional<Term> leaderlessAfter(long time) {
+        int begun = Sorted.first(terms.size(), i -> terms.get(i).elected() > time);
+        return begun == 0 ? Optional.empty() : Optional.of(terms.get(begun - 1))
+            .filter(term -> term.brokeOff() && term.last() - time <= NodeStates.SAME_MOMENT_MS);
     }
 
     private static long lastLine(Absence absence, NodeLog log) {
         return absence.ending().map(Ending::at).orElse(log.last()).millis();
     }
 
-    private static Optional<Onset> ofCalls(Absence absence) {
+    private Optional<Onset> ofCalls(Absence absence) {
         return absence.calls().map(calls -> Onset.by(calls.first().millis()))
             .filter(first -> isInLastSession(first.time(), absence));
     }
 
     private Optional<Onset> ofFreeze(Absence absence, NodeLog log) {
-        if (!absence.lasts()) {
+        if (!absence.lasts() || absence.hasWoken()) {
             return absence.standstill().map(still -> Onset.at(still.from()));
         }
         return Optional.of(Onset.at(lastSign(absence, log))).filter(last -> isInLastSession(last.time(), absence));
@@ -69,8 +98,9 @@ final class Onsets {
         return seen == null ? log.last().millis() : Math.max(seen.time(), log.last().millis());
     }
 
-    /** A broker that had failed any earlier would have been fenced earlier. Nobody fences a controller. */
-    private static boolean isInLastSession(long time, Absence absence) {
-        return !absence.notice().isOfFencing() || absence.notice().time() - time <= Absences.FENCED_WITHIN_MS;
+    /** A broker that had failed any earlier would have been fenced earlier, if there was a leader. A controller never is. */
+    private boolean isInLastSession(long time, Absence absence) {
+        long watched = leaderlessAfter(time).map(term -> term.successor().orElseThrow()).orElse(time);
+        return !absence.notice().isOfFencing() || absence.notice().time() - watched <= Absences.FENCED_WITHIN_MS;
     }
 }

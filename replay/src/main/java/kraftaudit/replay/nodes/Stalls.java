@@ -75,7 +75,9 @@ final class Stalls {
         boolean fenced = open.notice().type() == Notice.Type.FAILURE || open.notice().type() == Notice.Type.DOWN;
         boolean behind = sighting.filter(seen -> missed - seen.time() >= BEHIND_MS).isPresent();
         return byNetwork(open, missed).filter(any -> !stopped && (fenced || behind))
-            .or(() -> sighting.filter(seen -> reaches(log, seen)).flatMap(seen -> byProcess(open, log, seen))).orElse(open);
+            .or(() -> sighting.filter(seen -> reaches(log, seen)).flatMap(seen -> byProcess(open, log, seen)))
+            .or(() -> around(open.notice(), log, STOOD_STILL).map(event -> open.reportedAs(CauseKind.FROZEN, event))
+                .filter(frozen -> fenced && frozen.hasWoken())).orElse(open);
     }
 
     private Optional<Absence> byProcess(Absence open, NodeLog log, Sighting seen) {

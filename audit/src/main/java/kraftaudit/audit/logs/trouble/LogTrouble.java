@@ -179,7 +179,10 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         boolean isExplained = faults.stream().anyMatch(Absence::lasts)
             || logged.stream().anyMatch(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED);
         if (!isExplained) {
-            Missing.of(node, logs).ifPresent(found::add);
+            // A leader resigns when it wakes up, so that shows no broken network.
+            Missing.of(node, logs).filter(missing -> !(missing instanceof Missing.FormerLeader) || faults.stream()
+                .filter(fault -> fault.cause() == CauseKind.FROZEN).flatMap(fault -> fault.reported().stream())
+                .noneMatch(awake -> awake.last().equals(missing.since()))).ifPresent(found::add);
         }
         return found;
     }
