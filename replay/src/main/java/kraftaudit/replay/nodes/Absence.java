@@ -116,7 +116,13 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         if (ending.isPresent() && other.ending.isPresent()) {
             return ending.equals(other.ending) || lasts() && other.lasts();
         }
-        return overlaps(other);
+        return overlaps(other) && !isAfterEndOf(other) && !other.isAfterEndOf(this);
+    }
+
+    /** Whether it struck a later process than another absence did. */
+    private boolean isAfterEndOf(Absence other) {
+        boolean isOfItsOwn = hasWoken() || isFault() && lasts() && !other.lasts();
+        return isOfItsOwn && other.ending.filter(end -> end.at().millis() < from()).isPresent();
     }
 
     public boolean overlaps(Absence other) {
@@ -172,7 +178,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     boolean outlivedTerm() {
         if (cause == CauseKind.CUT_OFF) {
             // The others would soon have elected one of themselves.
-            return lostTerm.filter(term -> term.successor().orElseThrow() - term.last() > Absences.FENCED_WITHIN_MS).isPresent();
+            return lostTerm.filter(term -> term.successor().orElseThrow() - term.last() > Contacts.SOON_MS).isPresent();
         }
         Optional<Long> worked = ending.map(end -> end.stated().map(LogEvent::first).orElse(end.at()).millis())
             .or(() -> reported.flatMap(Standstill::of).map(Standstill::from));

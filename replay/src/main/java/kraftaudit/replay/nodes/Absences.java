@@ -202,19 +202,22 @@ public final class Absences {
         List<Absence> found = new ArrayList<>();
         for (NodeLog log : dated().toList()) {
             for (FailedCalls calls : log.failedCalls()) {
-                long from = calls.first().millis();
                 long until = calls.last().millis();
+                if (termsBy(until) == 0 || !Contacts.missesLeader(calls, terms.get(termsBy(until) - 1))) {
+                    continue;
+                }
+                // Before its election, that leader may have been away itself.
+                long from = Math.max(calls.first().millis(), terms.get(termsBy(until) - 1).elected());
                 Notice notice = new Notice(log.nodeId().getAsInt(), Notice.Type.STALL, new Origin(-1, -1, from, false),
                     OptionalLong.of(until));
-                boolean wasLed = termsBy(until) > 0 && Contacts.missesLeader(calls, terms.get(termsBy(until) - 1));
                 boolean fetchedSince = sightings.containsKey(notice.node())
                     && sightings.get(notice.node()).time() > until + Contacts.REPEATED_WITHIN_MS;
                 boolean served = lastServing(log.processes(), from).filter(process -> process.last().millis() > until)
                     .isPresent();
-                if (wasLed && fetchedSince && served) {
+                if (fetchedSince && served) {
                     stalls.byNetwork(Absence.unexplained(notice, Optional.empty()), until)
                         .filter(absence -> absence.cause() == CauseKind.CUT_OFF && !absence.isCausedByLeader())
-                        .map(absence -> onsets.date(absence, log)).ifPresent(found::add);
+                        .ifPresent(found::add);
                 }
             }
         }
@@ -255,7 +258,10 @@ public final class Absences {
     }
 
     private Absence leftOrStalled(Absence open, NodeLog log, long missed) {
-        Absence left = left(open, log);
+        // A process fetches records before it has finished starting, so the end of the one before does not explain the last.
+        boolean cameBack = open.notice().isEndOfCopy() && log.current()
+            .filter(process -> process.ending().isEmpty() && process.first().millis() < open.notice().time()).isPresent();
+        Absence left = cameBack ? open : left(open, log);
         return isTold(left) || !open.lasts() ? left
             : stalls.lasting(open, log, Optional.ofNullable(sightings.get(open.node())), missed);
     }

@@ -25,7 +25,7 @@ final class Contacts {
     static final long SENT_AFTER_MS = 2_500;
     /** A broker that is out of touch for about this long is fenced. */
     private static final long ISOLATED_MS = 8_000;
-    private static final long SOON_MS = 10_000;
+    static final long SOON_MS = 10_000;
 
     private final List<Call> all;
     private final long end;
@@ -209,13 +209,6 @@ final class Contacts {
         return all.stream().filter(call -> call.caller() != node && call.isToController()).map(Call::failed)
             .filter(failed -> failed.peer() == node && failed.timedOut() && beganIn(failed, from, elected))
             .mapToLong(failed -> failed.last().millis()).max();
-    }
-
-    /** The beginning of other nodes' timeouts with a controller, if they began in a period and went on until its end. */
-    OptionalLong firstTimeoutTo(int node, long from, long until) {
-        return all.stream().filter(call -> call.caller() != node && call.isToController()).filter(call -> call.goesOnAt(until))
-            .map(Call::failed).filter(failed -> failed.peer() == node && failed.timedOut() && failed.first().millis() > from)
-            .mapToLong(failed -> failed.first().millis()).min();
     }
 
     private static boolean beganIn(FailedCalls failed, long from, long elected) {

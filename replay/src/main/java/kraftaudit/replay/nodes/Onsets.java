@@ -38,26 +38,19 @@ final class Onsets {
         return fellSilent ? dated.notBefore(lastLine(absence, log)) : dated;
     }
 
-    /**
-     * Without a leader, the calls of every node fail and every log stands still, so neither dates a cut. Only the calls of the
-     * others to that node do, or else the next election.
-     */
+    /** Without a leader, all nodes fail to call and all logs stand still. Only the next election shows who is cut off. */
     private Absence apartFromQuorum(Absence cut) {
-        Optional<Term> lost = leaderlessAfter(cut.from());
-        if (lost.isEmpty()) {
-            return cut;
-        }
-        long elected = lost.get().successor().orElseThrow();
-        long missed = contacts.firstTimeoutTo(cut.node(), lost.get().last() - Contacts.REPEATED_WITHIN_MS, elected)
-            .orElse(elected);
-        return missed - cut.from() <= Contacts.REPEATED_WITHIN_MS ? cut : cut.at(Onset.by(missed));
+        Optional<Long> elected = nextElection(cut.from());
+        boolean fencedBefore = cut.notice().isOfFencing() && cut.notice().time() < elected.orElse(0L);
+        return elected.isEmpty() || fencedBefore ? cut : cut.at(Onset.by(elected.get()));
     }
 
-    /** The term before a time without a leader, if a moment is in that time or just before it. */
-    private Optional<Term> leaderlessAfter(long time) {
+    /** The end of a time without a leader, if a moment is in that time or just before it. */
+    private Optional<Long> nextElection(long time) {
         int begun = Sorted.first(terms.size(), i -> terms.get(i).elected() > time);
         return begun == 0 ? Optional.empty() : Optional.of(terms.get(begun - 1))
-            .filter(term -> term.brokeOff() && term.last() - time <= NodeStates.SAME_MOMENT_MS);
+            .filter(term -> term.brokeOff() && term.last() - time <= NodeStates.SAME_MOMENT_MS)
+            .map(term -> term.successor().orElseThrow());
     }
 
     private static long lastLine(Absence absence, NodeLog log) {
@@ -100,7 +93,7 @@ final class Onsets {
 
     /** A broker that had failed any earlier would have been fenced earlier, if there was a leader. A controller never is. */
     private boolean isInLastSession(long time, Absence absence) {
-        long watched = leaderlessAfter(time).map(term -> term.successor().orElseThrow()).orElse(time);
+        long watched = nextElection(time).orElse(time);
         return !absence.notice().isOfFencing() || absence.notice().time() - watched <= Absences.FENCED_WITHIN_MS;
     }
 }

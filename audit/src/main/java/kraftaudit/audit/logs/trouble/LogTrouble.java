@@ -127,9 +127,8 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             List<LogTrouble> logged = of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults).stream()
                 .flatMap(trouble -> goesOnElsewhere(node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
             all.addAll(logged);
-            // The metadata log can show that a node ran on after the calls to it had failed.
-            unstated(node, logged, faults, logs).stream().filter(missing -> !(missing instanceof Unanswered) || cluster.stream()
-                .allMatch(one -> Histories.of(one).node(node.nodeId().orElseThrow()).unanswered().isPresent()))
+            unstated(node, logged, faults, logs).stream()
+                .filter(missing -> cluster.isEmpty() || isBorneOut(missing, node.nodeId().orElseThrow(), cluster.get()))
                 .forEach(missing -> all.add(of(node, missing)));
         }
         if (all.stream().noneMatch(LogTrouble::lasts)) {
@@ -142,6 +141,16 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             .map(trouble -> trouble.kind == Kind.VANISHED ? trouble.withSharedCause(logs) : trouble)
             .sorted(Comparator.comparing(LogTrouble::isPast).thenComparing(LogTrouble::kind)
                 .thenComparing(trouble -> trouble.missing.isEmpty())).toList();
+    }
+
+    /** The metadata log can show that a node ran on after the calls to it had failed, or lost the lead for another reason. */
+    private static boolean isBorneOut(Missing missing, int node, Analysis cluster) {
+        Histories histories = Histories.of(cluster);
+        if (missing instanceof Missing.FormerLeader && missing.since().millis() < cluster.last().timestamp()) {
+            return histories.chronicle().faults().stream()
+                .anyMatch(fault -> fault.node() == node && fault.cause() == CauseKind.CUT_OFF);
+        }
+        return !(missing instanceof Unanswered) || histories.node(node).unanswered().isPresent();
     }
 
     /** Without those after the end of a text log that is out of date. */
@@ -179,10 +188,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         boolean isExplained = faults.stream().anyMatch(Absence::lasts)
             || logged.stream().anyMatch(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED);
         if (!isExplained) {
-            // A leader resigns when it wakes up, so that shows no broken network.
-            Missing.of(node, logs).filter(missing -> !(missing instanceof Missing.FormerLeader) || faults.stream()
-                .filter(fault -> fault.cause() == CauseKind.FROZEN).flatMap(fault -> fault.reported().stream())
-                .noneMatch(awake -> awake.last().equals(missing.since()))).ifPresent(found::add);
+            Missing.of(node, logs).ifPresent(found::add);
         }
         return found;
     }

@@ -38,13 +38,13 @@ public final class LogWords {
     private LogWords() {
     }
 
-    /** Such as {@code node 2}. A node whose lines have no id goes by its file. */
+    /** Such as {@code node 2}. A node whose lines have no id goes by its folder. */
     public static String node(NodeLog node) {
         if (node.nodeId().isPresent()) {
             return "node " + node.nodeId().getAsInt();
         }
-        return node.files().stream().filter(file -> !file.equals("stdin")).findFirst().map(file -> "the node that wrote " + file)
-            .orElse("the node");
+        return node.files().stream().filter(file -> file.contains("/")).findFirst()
+            .map(file -> "the node in " + file.substring(0, file.lastIndexOf('/'))).orElse("the node");
     }
 
     /** A time to the second. It has no zone if that is unknown. */
