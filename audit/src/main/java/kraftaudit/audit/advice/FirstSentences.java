@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 
 /** Shortens an explanation for the first screen. */
 public final class FirstSentences {
-    private static final Pattern BETWEEN = Pattern.compile("(?<=\\.) (?=[A-Z0-9`])");
+    public static final int ON_FIRST_SCREEN = 3;
+    /** A sentence can begin with the name of a setting or a tool. */
+    private static final Pattern BETWEEN = Pattern.compile("(?<=[^.]\\.) ");
 
     private FirstSentences() {
     }

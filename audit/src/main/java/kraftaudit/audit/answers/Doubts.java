@@ -24,6 +24,7 @@ import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.copy.VoterSet;
 
 /** What the copies of a cluster leave open. It breaks no rule, but there can be no all-clear beside it. */
@@ -67,7 +68,9 @@ final class Doubts {
         NextStart start = NextStart.of(analysis);
         boolean allStart = !start.nodes().isEmpty() && start.nodes().stream().allMatch(node ->
             node.result() == NextStart.Result.STARTS && !node.unexamined().contains(NextStart.Unexamined.SETTINGS));
-        if (!allStart || start.problems().stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
+        boolean hasFailed = analysis.textLogs().nodes().stream().flatMap(log -> log.current().stream())
+            .anyMatch(process -> process.ending().filter(Ending::isFailure).isPresent());
+        if (!allStart || hasFailed || start.problems().stream().anyMatch(problem -> problem.effect() != Problem.Effect.NOTE)) {
             return "The files contain no metadata records.";
         }
         return "The audit found nothing that keeps "

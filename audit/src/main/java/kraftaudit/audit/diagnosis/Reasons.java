@@ -17,8 +17,6 @@ final class Reasons {
     /** How many sentences explain the headline, however many other troubles there are. */
     private static final int OF_LEAD = 2;
 
-    private static final int ON_FIRST_SCREEN = 3;
-
     private Reasons() {
     }
 
@@ -28,7 +26,7 @@ final class Reasons {
         Stream<Assessment> others = lead.role() == Assessment.Role.CAUSE ? Stream.empty()
             : ranked.stream().skip(1).map(Group.Member::assessment).filter(part -> part.role() != Assessment.Role.DETAIL);
         return Stream.concat(Stream.of(lead), others).map(part -> part.gist().orElse(part.why())).filter(why -> !why.isEmpty())
-            .findFirst().map(why -> FirstSentences.of(ON_FIRST_SCREEN, why)).orElse(List.of());
+            .findFirst().map(why -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, why)).orElse(List.of());
     }
 
     /** A sentence for each further kind of trouble in the diagnosis. The headline names the other nodes with its own kind. */

@@ -16,6 +16,7 @@ import kraftaudit.reader.identity.FileReading;
 import kraftaudit.reader.identity.QuorumState;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
@@ -68,6 +69,12 @@ public final class QuorumSigns {
     private static boolean isGone(Analysis analysis, int voter) {
         return Histories.of(analysis).node(voter).failure().filter(absence -> !absence.isCausedByLeader())
             .filter(absence -> absence.cause() == CauseKind.KILLED || absence.cause() == CauseKind.FROZEN).isPresent();
+    }
+
+    /** Whether the voters are known to be a setting at the end. Kafka's tools cannot add or remove such a voter. */
+    public static boolean isStatic(CaptureHistory cluster) {
+        return cluster.main().map(branch -> branch.state().kraftVersion().at(branch.held().endOffset()))
+            .filter(step -> step.known() && step.value().orElse(0) == 0).isPresent();
     }
 
     /** The quorum-state of each node's newest copy. */

@@ -21,6 +21,7 @@ import kraftaudit.audit.Rule;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
+import kraftaudit.audit.history.QuorumSigns;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
@@ -59,9 +60,7 @@ final class IdentityRules {
      * end.
      */
     private static void staticVoters(ClusterInput input, Verdict verdict) {
-        boolean isStatic = input.cluster().main().map(branch -> branch.state().kraftVersion().at(branch.held().endOffset()))
-            .filter(step -> step.known() && step.value().orElse(0) == 0).isPresent();
-        if (!isStatic) {
+        if (!QuorumSigns.isStatic(input.cluster())) {
             verdict.notApplicable("the quorum is dynamic, or its kraft.version is unknown");
             return;
         }

@@ -17,6 +17,7 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.Assessment.Role;
+import kraftaudit.audit.advice.FirstSentences;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
@@ -297,6 +298,7 @@ final class LoggedTrouble {
         Assessment assessment = Assessment.of(urgency, rootCause, story.summary()).about(ids).at(time)
             .shownBy(Stream.concat(earlier.stream(), Stream.of(cause.line())).map(LogLine::toString).toList()).because(why)
             .inShort(List.of(cause.known().map(KnownMessage::means).filter(why::contains)
+                .map(means -> FirstSentences.of(FirstSentences.ON_FIRST_SCREEN, List.of(means)).get(0))
                 .map(means -> means.replaceFirst("\\.?$", "") + " (" + cause.line() + ").").orElse(citation)));
         return trouble.node().clusterId().isPresent() ? assessment
             : assessment.because("The text log does not say which cluster it is from, so the audit assumes this one.");

@@ -107,7 +107,7 @@ final class AdmissionChecks {
             && settings.releases().certainly(Behaviour.CHECKS_LEVEL_FOR_JBOD)) {
             found.add(Problem.of(RULE, Effect.NOTE, node, Clause.it("has several log directories, which metadata.version "
                 + MetadataVersions.shown(level) + " does not support: it starts, but logs a metadata fault"),
-                Action.of(Type.FOLLOW_UP, "Raise metadata.version to 3.7 or above with kafka-features.sh.")));
+                Action.of(Type.ADMINISTER, "Raise metadata.version to 3.7 or above with kafka-features.sh.")));
         }
     }
 

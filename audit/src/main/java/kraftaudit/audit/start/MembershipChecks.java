@@ -64,9 +64,13 @@ final class MembershipChecks {
         boolean works = quorum.worksWithout(brokers);
         String what = Names.nodes("node", brokers) + Names.verb(brokers.size(), "is a voter", "are voters")
             + ", but process.roles lacks controller there" + (works ? "" : ", so the others cannot elect a leader");
+        String retire = "first take it out with kafka-metadata-quorum.sh remove-controller";
+        if (QuorumSigns.isStatic(analysis.cluster())) {
+            retire = "the quorum has to be dynamic, because Kafka's tools cannot remove a static voter";
+        }
         found.add(Problem.ofNodes("N02", works ? Effect.AT_RISK : atNextStart(brokers), brokers, what,
             Action.of(Type.CHANGE_SETTING, brokers, "Put controller back into process.roles, and its listener into listeners. "
-                + "To retire a controller, first take it out with kafka-metadata-quorum.sh remove-controller.")));
+                + "To retire a controller, " + retire + ".")));
     }
 
     /** Only a leader can record a new address. */

@@ -82,6 +82,7 @@ public final class FaultCampaign {
         Judge judge = new Judge(history.faults);
         Heard answers = mistake.apply(ask(history, Sources.ALL, folder));
         judge.withAllSources(answers);
+        judge.ofAdvice(answers, history.cluster);
         judge.withLess(mistake.apply(ask(history, less, folder)));
         Set<Integer> later = history.faults.stream().skip(known).map(fault -> fault.node.id).collect(Collectors.toSet());
         earlier.ifPresent(past -> judge.afterMoreFaults(past, answers, later));

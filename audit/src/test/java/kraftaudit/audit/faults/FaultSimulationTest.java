@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.faults.Judge.Invariant;
 import kraftaudit.production.Agenda;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice of {@link FaultCampaign}, and the checks of the simulation itself. */
 class FaultSimulationTest {
@@ -69,9 +71,24 @@ class FaultSimulationTest {
         List<Judge.Breach> breaches = FaultCampaign.judge(new History(MIXED), Sources.WITHOUT_NOTES, folder, heard -> {
             Map<Heard.Command, List<Told>> told = new EnumMap<>(heard.told());
             told.compute(Heard.Command.AUDIT, (command, right) -> change.apply(right));
-            return new Heard(heard.diagnoses(), told);
+            return new Heard(heard.diagnoses(), heard.plan(), told);
         });
         assertTrue(breaches.stream().anyMatch(breach -> breach.invariant() == broken), breaches::toString);
+    }
+
+    @Test
+    void theJudgeNoticesTheStartOfANodeThatRuns() throws Exception {
+        List<PlanStep> start = List.of(new PlanStep(1, "START", Cluster.ID, List.of(1), "Start node 1.", List.of()));
+        assertEquals(List.of(new Judge.Breach(Invariant.WRONG_STEP, Heard.Command.AUDIT, "Start node 1.")), FaultCampaign.judge(
+            new History(MIXED), Sources.WITHOUT_NOTES, folder, heard -> new Heard(heard.diagnoses(), start, heard.told())));
+    }
+
+    /** Each of these once broke an invariant. */
+    @ParameterizedTest
+    @ValueSource(longs = {10161, 10275, 10860, 10954, 11116, 11202, 11302, 20469, 20473, 20528, 20813, 21107})
+    void overlappingFaultsAreToldRightly(long seed) throws Exception {
+        assertEquals(List.of(), FaultCampaign.judge(new History(seed), FaultCampaign.less(seed), folder,
+            UnaryOperator.identity()));
     }
 
     @Test

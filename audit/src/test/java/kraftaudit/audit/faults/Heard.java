@@ -7,7 +7,9 @@ import java.util.Map;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Diagnosis;
 import kraftaudit.audit.Pipe;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.Triage;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
@@ -21,7 +23,7 @@ import kraftaudit.replay.ReplayOptions;
  *
  * @param diagnoses empty without a metadata log, like the lists of {@code audit} and {@code incidents}
  */
-public record Heard(List<Diagnosis> diagnoses, Map<Command, List<Told>> told) {
+public record Heard(List<Diagnosis> diagnoses, List<PlanStep> plan, Map<Command, List<Told>> told) {
     private static final Pipe.Settings SETTINGS = new Pipe.Settings(Profiles.builtIn().get(0), Schemas.builtIn(),
         ReplayOptions.NONE, 1);
 
@@ -35,14 +37,17 @@ public record Heard(List<Diagnosis> diagnoses, Map<Command, List<Told>> told) {
         CaptureInput capture = Pipe.load(files, SETTINGS, Pipe.Progress.NONE);
         Map<Command, List<Told>> told = new EnumMap<>(Command.class);
         List<Diagnosis> diagnoses = List.of();
+        List<PlanStep> plan = List.of();
         if (!capture.analyses().isEmpty()) {
-            diagnoses = Answers.of(Rules.check(capture)).triage().diagnoses();
+            Triage triage = Answers.of(Rules.check(capture)).triage();
+            diagnoses = triage.diagnoses();
+            plan = triage.plan();
             told.put(Command.AUDIT, diagnoses.stream().map(Told::of).toList());
             told.put(Command.INCIDENTS, Told.byIncidents(capture.analyses().get(0)));
         }
         if (!capture.textLogs().nodes().isEmpty()) {
             told.put(Command.LOGS, Told.byLogs(capture));
         }
-        return new Heard(diagnoses, told);
+        return new Heard(diagnoses, plan, told);
     }
 }

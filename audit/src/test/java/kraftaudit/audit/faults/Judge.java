@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kraftaudit.audit.Diagnosis;
+import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.faults.Heard.Command;
 import kraftaudit.production.Agenda;
 import kraftaudit.replay.health.Episode;
@@ -18,6 +19,7 @@ import kraftaudit.replay.health.Episode;
 final class Judge {
     /** A fault is dated by the last sign of life before it, or the first failed call after it. */
     private static final long TOLERANCE = 3 * Agenda.SECOND;
+    private static final int MOST_SENTENCES = 3;
 
     final List<Breach> breaches = new ArrayList<>();
     private final List<Struck> faults;
@@ -40,7 +42,10 @@ final class Judge {
         /** Without one source, a fault gets another kind, or a lasting one is over. */
         WRONG_WITH_LESS,
         /** An outage is blamed on a node that was not away when it began, or had no replica. */
-        WRONG_CAUSE
+        WRONG_CAUSE,
+        /** A step starts a node that serves, or needs a quorum that nothing brings back, or none is about a lasting fault. */
+        WRONG_STEP,
+        LONG_WHY
     }
 
     /** One failure. */
@@ -83,6 +88,28 @@ final class Judge {
                 one -> one.urgency().isPressing() && one.nodes().contains(fault.node.id)), Invariant.UNTOLD, Command.AUDIT,
                 fault);
         }
+    }
+
+    /** Holds the first screen against the state of the cluster at the end. */
+    void ofAdvice(Heard answers, Cluster cluster) {
+        for (Diagnosis diagnosis : answers.diagnoses()) {
+            String why = String.join(" ", diagnosis.shortWhy());
+            check(why.split("\\. ").length <= MOST_SENTENCES, Invariant.LONG_WHY, Command.AUDIT, why);
+        }
+        boolean startsAny = answers.plan().stream().anyMatch(step -> step.action().equals("START"));
+        for (PlanStep step : answers.plan()) {
+            boolean fits = switch (step.action()) {
+                // A node that waits for a quorum is started "if it is down".
+                case "START", "START_LAST" -> cluster.nodes.stream().filter(node -> step.nodes().contains(node.id))
+                    .allMatch(node -> node.phase != Node.Phase.SERVING);
+                case "ADMINISTER" -> startsAny || cluster.quorum.leader().isPresent();
+                default -> true;
+            };
+            check(fits, Invariant.WRONG_STEP, Command.AUDIT, step.text());
+        }
+        faults.stream().filter(fault -> fault.lasts() && !fault.mayGoUnseen).forEach(fault -> check(
+            answers.plan().stream().anyMatch(step -> step.nodes().contains(fault.node.id)), Invariant.WRONG_STEP, Command.AUDIT,
+            fault));
     }
 
     private static Set<String> kinds(List<Told> told) {
