@@ -65,6 +65,8 @@ public record Thrown(String type, String message, List<String> frames) {
         if (!isClass || !isThrowable) {
             return Optional.empty();
         }
-        return Optional.of(new Thrown(type, end == line.length() ? "" : line.substring(end + 1).strip(), List.of()));
+        String text = end == line.length() ? "" : line.substring(end + 1).strip();
+        // Some layouts print "null" for an exception without a message.
+        return Optional.of(new Thrown(type, text.equals("null") ? "" : text, List.of()));
     }
 }

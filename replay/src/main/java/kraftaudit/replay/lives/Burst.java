@@ -120,9 +120,8 @@ final class Burst {
 
     private static RootException cleaned(Thrown root, UnaryOperator<String> cleaner) {
         String type = root.simpleType();
-        // Log4j 2 prints "null" for an exception without a message.
-        String message = root.message().equals("null") ? "" : cleaner.apply(root.message());
-        return new RootException(type.substring(0, Math.min(type.length(), 100)), message, root.thrownIn());
+        return new RootException(type.substring(0, Math.min(type.length(), 100)), cleaner.apply(root.message()),
+            root.thrownIn());
     }
 
     Key key() {

@@ -63,7 +63,9 @@ public final class Absences {
 
     public Absence explain(Notice notice) {
         Absence absence = withTerm(notice, lostTerm(notice));
-        return absence.outlivedTerm() ? withTerm(notice, Optional.empty()) : absence;
+        boolean cutAsLeader = absence.cause() == CauseKind.CUT_OFF && lostLeads.stream()
+            .anyMatch(lost -> lost.cause() == CauseKind.CUT_OFF && lost.lostTerm().equals(absence.lostTerm()));
+        return absence.outlivedTerm() && !cutAsLeader ? withTerm(notice, Optional.empty()) : absence;
     }
 
     private Absence withTerm(Notice notice, Optional<Term> lostTerm) {
