@@ -53,18 +53,20 @@ public final class CauseBenchmark {
         System.exit(0);
     }
 
-    /** Returns false if the run was dropped. */
+    /** Returns false if the run was dropped, or the cluster never came up. */
     private static boolean play(Installation kafka, Script script, int seed, Path folder, int port) throws IOException {
         Instant begun = Instant.now();
         Set<Testbed.Need> needs = script.faults().stream().flatMap(fault -> fault.needs.stream())
             .collect(Collectors.toSet());
         Path work = Files.createTempDirectory(folder.resolve("work"), seed + "-");
         String outcome;
-        boolean kept = true;
+        Path prefix = folder.resolve("%04d".formatted(seed));
+        boolean kept;
         try (Testbed bed = new Testbed(kafka, needs, new Random(new SplittableRandom(seed).nextLong()), work, port)) {
-            kept = new CauseBenchmark(bed, kafka.version(), folder.resolve("%04d".formatted(seed))).run(script);
+            kept = new CauseBenchmark(bed, kafka.version(), prefix).run(script);
             outcome = kept ? "done" : "dropped, because the cluster was in trouble before the first fault";
         } catch (Exception failure) {
+            kept = Files.exists(Path.of(prefix + "-0"));
             outcome = "broken off: " + failure;
         }
         System.out.printf("seed %d, %s, %s, %d s: %s%n", seed, kafka.version(), script.acts(),

@@ -45,7 +45,9 @@ record FaultJudge(Truth truth, Command command, List<Told> told) {
         List<Told> there = told.stream().filter(one -> place.test(one.nodes())).toList();
         List<Told> ofKind = there.stream().filter(one -> one.kind().equals(fault.kind())).toList();
         List<Injected> same = injected(fault.kind()).stream().filter(other -> place.test(other.nodes())).toList();
-        List<Told> own = ofKind.stream().filter(one -> isTimeOf(fault, one) || !isOfAnother(one, fault)).toList();
+        boolean isDated = ofKind.stream().anyMatch(one -> isTimeOf(fault, one));
+        List<Told> own = ofKind.stream()
+            .filter(one -> isDated ? one.time() < 0 || isTimeOf(fault, one) : !isOfAnother(one, fault)).toList();
         List<Told> meanwhile = there.stream().filter(one -> isTimeOf(fault, one)).toList();
         Set<Mistake> found = EnumSet.noneOf(Mistake.class);
         if (own.isEmpty() && command != Command.INCIDENTS) {

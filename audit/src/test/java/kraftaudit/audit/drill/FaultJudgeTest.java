@@ -88,6 +88,13 @@ class FaultJudgeTest {
     }
 
     @Test
+    void aWrongTimeIsChargedToItsOwnFault() {
+        Truth twice = truth(KILL, new Injected("BROKER_KILLED", "KILLED", List.of(1), 300_000, 300_000, false));
+        assertEquals(List.of(Set.of(), Set.of(MISDATED)),
+            mistakes(new FaultJudge(twice, Command.INCIDENTS, List.of(KILLED, told("KILLED", 1, OVER, 320_000)))));
+    }
+
+    @Test
     void onlyIncidentsHasToListEachRepeat() {
         Truth twice = truth(KILL, new Injected("BROKER_KILLED", "KILLED", List.of(1), 300_000, 300_000, false));
         assertEquals(List.of(Set.of(), Set.of()), mistakes(new FaultJudge(twice, Command.AUDIT, List.of(KILLED))));
