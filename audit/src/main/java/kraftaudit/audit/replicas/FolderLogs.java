@@ -56,8 +56,7 @@ final class FolderLogs {
                 ? Optional.of(new ReplicaLog(replica.place(), 0, 0, -1, Offsets.NONE, highWatermark, 0)) : Optional.empty();
         }
         // A single empty segment has nothing to verify. Several have lost all that lay between their names.
-        boolean inDoubt = mayHaveCrashed || !folder.log().exact();
-        if (inDoubt && !disk.isClosed() && (folder.tail().isPresent() || folder.segments().size() > 1)) {
+        if (disk.needsVerifying(mayHaveCrashed) && (folder.tail().isPresent() || folder.segments().size() > 1)) {
             return disk.recovered(folder).map(log -> verified(replica, log));
         }
         PartitionFolder.Extent log = folder.log();

@@ -136,7 +136,7 @@ public final class Replicas {
     /** Only a crash leaves sound batches behind a hole, or a gap among the segments that were not synced. */
     private boolean showsLostWrites(BrokerCopy node) {
         for (Disk disk : node.node().disks()) {
-            for (PartitionFolder folder : folders(disk, true)) {
+            for (PartitionFolder folder : disk.folders(true)) {
                 boolean broken = folder.has(PartitionFolder.Flaw.Type.HOLE)
                     || !disk.isClosed() && disk.lostBetweenSegments(folder) > 0;
                 if (showsLostTail(node, folder) || broken && folder.name().mark() == FolderName.Mark.NONE) {
@@ -320,7 +320,7 @@ public final class Replicas {
             state.ifPresent(end -> end.entities(Kind.PARTITION).forEach(partition -> found.put(partition, new ArrayList<>())));
             nodes.stream().filter(node -> node.node().hasFolders() || node.blank() && areExamined())
                 .forEach(node -> load(node, found));
-            older.forEach(node -> node.disks().forEach(disk -> folders(disk, true)
+            older.forEach(node -> node.disks().forEach(disk -> disk.folders(true)
                 .forEach(folder -> add(earlier, node.id(), disk, folder, Why.CHANGING))));
             loaded = found;
         }
@@ -338,17 +338,13 @@ public final class Replicas {
         return outlooks;
     }
 
-    private static List<PartitionFolder> folders(Disk disk, boolean mayHaveCrashed) {
-        return mayHaveCrashed && !disk.isClosed() ? disk.foldersAfterCrash() : disk.contents().folders();
-    }
-
     private void load(BrokerCopy node, Map<Object, List<Replica>> found) {
         // What is said about a node that shows signs of a crash holds if it is down.
         boolean standsStill = liveness(node.id()).mayBeDown() && liveness(node.id()) != Liveness.OLDER_DISK;
         FolderSorting sorting = new FolderSorting(standsStill ? node.standingStill() : node, metadata);
         brokers.put(node.id(), sorting);
         for (Disk disk : node.node().disks()) {
-            for (PartitionFolder folder : folders(disk, liveness(node.id()).mayHaveLostWrites())) {
+            for (PartitionFolder folder : disk.folders(liveness(node.id()).mayHaveLostWrites())) {
                 add(found, node.id(), disk, folder, node.id() < 0 ? Why.NO_METADATA : sorting.of(disk, folder));
             }
             List<String> misnamed = node.node().isOutsideLogDirs(disk) ? List.of() : disk.contents().misnamed();

@@ -62,7 +62,12 @@ class UnseenSourcesTest {
         Files.writeString(folder.resolve("node1/data/.kafka_cleanshutdown"), "{\"version\":0,\"brokerEpoch\":17}");
         Path segment = folder.resolve("node1/data/orders-3/00000000000000000000.log");
         Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 30), StandardOpenOption.APPEND);
+        Path holed = folder.resolve("node1/data/events-0/00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(holed);
+        Arrays.fill(bytes, bytes.length - 2000, bytes.length - 1900, (byte) 0);
+        Files.write(holed, bytes);
         Planned planned = Planned.stopped(folder);
+        assertFalse(planned.batch().elections().get("events-0").isr().contains(1), "its log ends at the hole");
         assertEquals(List.of(), planned.nodes(Type.HOLD));
         assertEquals(List.of(1), planned.nodes(Type.REPAIR_FILES));
         assertEquals(List.of(1, 2, 3), planned.nodes(Type.START));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -25,8 +26,6 @@ import kraftaudit.reader.node.PartitionFolder.Flaw;
 public final class Disk {
     private static final Set<FileKind> AT_THE_TOP = EnumSet.of(FileKind.META_PROPERTIES, FileKind.BROKER_CHECKPOINT,
         FileKind.TOPIC_DIRECTORY, FileKind.BOOTSTRAP_CHECKPOINT, FileKind.COPY_NOTES);
-    private static final Set<Flaw.Type> SIGNS_OF_A_CRASH = Set.of(Flaw.Type.TORN, Flaw.Type.BAD_HEADER,
-        Flaw.Type.UNTRIMMED_INDEX);
 
     private final String label;
     private final String place;
@@ -122,10 +121,30 @@ public final class Disk {
      */
     public synchronized boolean isClosed() {
         if (closed == null) {
-            closed = stoppedInOrder() && contents().folders().stream().flatMap(folder -> folder.flaws().stream())
-                .noneMatch(flaw -> SIGNS_OF_A_CRASH.contains(flaw.type()));
+            closed = stoppedInOrder()
+                && contents().folders().stream().noneMatch(folder -> isTorn(folder) || folder.has(Flaw.Type.UNTRIMMED_INDEX));
         }
         return closed;
+    }
+
+    /** Whether only verified batches count: after a crash, and beside a clean-shutdown file that the folders contradict. */
+    public boolean needsVerifying(boolean mayHaveCrashed) {
+        return (mayHaveCrashed || stoppedInOrder()) && !isClosed();
+    }
+
+    /** Verified where they need it. After a clean shutdown Kafka does not cut a torn log, so that folder keeps its flaw. */
+    public List<PartitionFolder> folders(boolean mayHaveCrashed) {
+        List<PartitionFolder> found = contents().folders();
+        if (!needsVerifying(mayHaveCrashed)) {
+            return found;
+        }
+        List<PartitionFolder> verified = foldersAfterCrash();
+        return mayHaveCrashed ? verified : IntStream.range(0, found.size())
+            .mapToObj(i -> isTorn(found.get(i)) ? found.get(i) : verified.get(i)).toList();
+    }
+
+    private static boolean isTorn(PartitionFolder folder) {
+        return folder.has(Flaw.Type.TORN) || folder.has(Flaw.Type.BAD_HEADER);
     }
 
     /** The folders as {@code collect} listed them; empty if there is no listing, or it is cut or malformed. */
