@@ -83,7 +83,7 @@ public final class Fix {
             case "rescue" -> rescue(rest);
             case "holds" -> holds(rest);
             case "install" -> install(metadata(rest));
-            case "release" -> metadata(rest).release(dryRun);
+            case "release" -> release(metadata(rest));
             case "log" -> compare(rest, any -> true);
             case "segments" -> compare(rest, file -> file.isSegment() && file.length() > 0);
             default -> throw new Refusal("fix.jar is not that of this plan: copy the folder again");
@@ -102,6 +102,12 @@ public final class Fix {
             repair.mustBeFinished();
         }
         return result;
+    }
+
+    /** Other steps may have had to correct these files, so they are only compared at the end. */
+    private String release(MetadataRepair repair) throws IOException, Refusal {
+        directory.mustLetControllerStart(arguments.get(4));
+        return repair.release(dryRun);
     }
 
     /** Compares some files of a metadata log with those that a recovery expects. */

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 
 /** A log directory on the node: whose it is, and whether Kafka uses it. */
 final class LogDirectory implements AutoCloseable {
+    private static final String METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
+
     private final Path path;
     private Optional<FileChannel> lock = Optional.empty();
 
@@ -36,6 +39,18 @@ final class LogDirectory implements AutoCloseable {
             : matches(identity, "directory.id", directoryId);
         if (!isDirectory || !matches(identity, "cluster.id", clusterId)) {
             throw new Refusal(path + " is not the log directory of node " + node + " that was audited");
+        }
+    }
+
+    /** Kafka stops at another node id, and at a metadata log with another topic id. */
+    void mustLetControllerStart(String node) throws IOException, Refusal {
+        if (Files.exists(path.resolve("meta.properties")) && !node.equals(nodeId(identity(path)))) {
+            throw Refusal.changed("meta.properties");
+        }
+        Path topic = path.resolve(MetadataRepair.FOLDER).resolve("partition.metadata");
+        String text = Files.exists(topic) ? Files.readString(topic, StandardCharsets.ISO_8859_1) : "";
+        if (!text.isEmpty() && !text.contains(METADATA_TOPIC_ID)) {
+            throw Refusal.changed(MetadataRepair.FOLDER + "/partition.metadata");
         }
     }
 

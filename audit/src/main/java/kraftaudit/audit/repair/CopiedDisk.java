@@ -50,7 +50,7 @@ final class CopiedDisk {
         if (disk.nodeId().isPresent() && !edited.contains(place("meta.properties"))) {
             entries.add(Task.call("owner", disk.nodeId().getAsInt()));
         }
-        if (!folders.isEmpty() && disk.contents().misnamed().isEmpty()) {
+        if ((!folders.isEmpty() || !disk.hasMetadataLog()) && !mayHaveForeignFolder()) {
             entries.add("foreign none");
         }
         for (String partition : partitions) {
@@ -62,6 +62,12 @@ final class CopiedDisk {
             folders.getOrDefault(partition, List.of()).forEach(folder -> entries.add(entry(folder, elected.contains(partition))));
         }
         return entries.stream().distinct().toList();
+    }
+
+    /** A later step of the plan takes such a folder away. */
+    private boolean mayHaveForeignFolder() {
+        return !disk.contents().misnamed().isEmpty()
+            || !disk.hasFolders() && edited.stream().anyMatch(name -> name.startsWith(place("")));
     }
 
     private String entry(PartitionFolder folder, boolean elected) {

@@ -112,6 +112,19 @@ class TamperedNodeTest {
         assertFalse(follow(renamed, calls, -1, new Random(0)));
     }
 
+    /** Only the call that releases a controller sees these, because it has no replicas to compare. */
+    @ParameterizedTest
+    @CsvSource({"meta.properties,node.id=2,node.id=9", MetadataRepair.FOLDER + "/partition.metadata,AAQ,ABQ"})
+    void aControllerThatCouldNotStartIsNotReleased(String name, String right, String wrong) throws IOException {
+        unpack("two-half-replicas");
+        List<List<String>> calls = plan("fix", "node2");
+        Path machine = node("changed");
+        assertEquals(0, InterruptedFixTest.run("real", machine, calls.get(0), NOTHING));
+        Path file = machine.resolve("data").resolve(name);
+        Files.writeString(file, Files.readString(file).replace(right, wrong));
+        assertEquals(1, InterruptedFixTest.run("real", machine, calls.get(calls.size() - 1), NOTHING));
+    }
+
     private void unpack(String capture) throws IOException {
         Captures.unpack(Path.of("src/test/crashes", capture + ".tar.xz"), folder.resolve("nodes"));
     }
