@@ -11,6 +11,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RestartModel;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.crash.ClusterAtEnd;
@@ -26,6 +27,10 @@ import kraftaudit.replay.crash.Step;
  */
 public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfirm) {
     public static Repairs of(Analysis analysis, List<Action> asked) {
+        if (!Traces.ofUnfinishedRecovery(analysis).isEmpty()) {
+            // Its own plan has the repair, and every node is held until that is done.
+            return new Repairs(asked, Repair.NONE, List.of());
+        }
         Nodes nodes = Nodes.of(analysis);
         RestartModel model = Nodes.model(analysis);
         List<Integer> emptyDisks = analysis.replicas().nodes().stream().filter(BrokerCopy::isUnformatted).map(BrokerCopy::id)

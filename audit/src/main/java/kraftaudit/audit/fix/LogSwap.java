@@ -27,6 +27,11 @@ record LogSwap(Path log, Path former, Optional<Path> source, boolean staysBlocke
         return Files.exists(block) && Files.readString(block, StandardCharsets.ISO_8859_1).startsWith(REPLACING);
     }
 
+    /** Whether such a file is that of a recovery, and not that of a repair. */
+    static boolean hasWritten(Path block) throws IOException {
+        return isUnderWay(block) || Files.readString(block, StandardCharsets.ISO_8859_1).equals(AWAITS_RELEASE);
+    }
+
     private Path block() {
         return log.resolve(MetadataRepair.BLOCK);
     }

@@ -57,6 +57,15 @@ public final class MetadataRepair {
         }
     }
 
+    /** Whether a file of the name {@link #BLOCK} says that a recovery has put it there. One that cannot be read says nothing. */
+    public static boolean isOfRecovery(Path block) {
+        try {
+            return LogSwap.hasWritten(block);
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     private Path block() {
         return log.path().resolve(BLOCK);
     }

@@ -1,13 +1,16 @@
 package kraftaudit.audit.repair;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.fix.MetadataRepair;
 import kraftaudit.audit.replicas.BrokerCopy;
+import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.CaptureHistory;
@@ -34,17 +37,31 @@ public final class Traces {
         if (RepairBatch.isOvertaken(cluster, copy)) {
             return Trace.OVERTAKEN;
         }
-        return BrokerCopy.isBlocked(copy) && !endsWithRecovery(cluster, copy) ? Trace.BLOCKED : Trace.NONE;
+        boolean ofRecovery = endsWithRecovery(cluster, copy) || isBlockedByRecovery(copy.scan());
+        return BrokerCopy.isBlocked(copy) && !ofRecovery ? Trace.BLOCKED : Trace.NONE;
     }
 
-    /** The nodes that have a recovered log, as long as another copied node lacks it or one is blocked. Otherwise none. */
+    /** Its metadata log can be in any state then, or be gone. */
+    private static boolean isBlockedByRecovery(DirectoryScan scan) {
+        return scan.directory().files().stream()
+            .anyMatch(file -> file.ownName().equals(MetadataRepair.BLOCK) && MetadataRepair.isOfRecovery(file.path()));
+    }
+
+    /** The nodes that a recovery has changed, as long as it has not reached every copied node or blocks one. Otherwise none. */
     public static List<Integer> ofUnfinishedRecovery(Analysis analysis) {
-        Map<Integer, CopyHistory> placed = new TreeMap<>();
-        analysis.replicas().nodes().forEach(node -> BrokerCopy.history(node.node(), analysis.cluster())
-            .filter(log -> endsWithRecovery(analysis.cluster(), log)).ifPresent(log -> placed.put(node.id(), log)));
-        boolean unfinished = placed.size() < analysis.replicas().nodes().size()
-            || placed.values().stream().anyMatch(BrokerCopy::isBlocked);
-        return unfinished && analysis.recovery().isEmpty() ? List.copyOf(placed.keySet()) : List.of();
+        SortedSet<Integer> changed = new TreeSet<>();
+        boolean unfinished = false;
+        for (BrokerCopy node : analysis.replicas().nodes()) {
+            Optional<CopyHistory> recovered = BrokerCopy.history(node.node(), analysis.cluster())
+                .filter(log -> endsWithRecovery(analysis.cluster(), log));
+            boolean blocked = node.node().disks().stream().flatMap(disk -> disk.scan().stream())
+                .anyMatch(Traces::isBlockedByRecovery);
+            if (recovered.isPresent() || blocked) {
+                changed.add(node.id());
+            }
+            unfinished |= blocked || recovered.map(BrokerCopy::isBlocked).orElse(true);
+        }
+        return unfinished && analysis.recovery().isEmpty() ? List.copyOf(changed) : List.of();
     }
 
     /** Whether a log ends as {@code recover} wrote it, and no copy shows that a quorum has started from there. */

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.RepairActions;
+import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.identity.DirectoryId;
@@ -26,6 +28,9 @@ final class VotersWithoutLog {
         List<Integer> empty = quorum.voters().stream().filter(id -> QuorumSigns.hasNoLog(analysis, id)).toList();
         if (!empty.contains(node)) {
             return List.of();
+        }
+        if (!Traces.ofUnfinishedRecovery(analysis).isEmpty()) {
+            return List.of(Assessment.of(Urgency.ACT_NOW, Shared.BEGUN_RECOVERY, "").as(Assessment.Role.DETAIL));
         }
         if (!quorum.worksWithout(empty)) {
             return List.of(majorityLost(analysis, quorum, empty));

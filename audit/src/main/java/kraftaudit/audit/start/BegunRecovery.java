@@ -12,9 +12,8 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
 import kraftaudit.audit.words.IncidentWords;
-import kraftaudit.audit.words.Names;
 
-/** N06: a recovered log is on some nodes, and no quorum has started from it. Only that recovery's own plan knows what is left. */
+/** N06: a recovery has changed some nodes, and no quorum has started since. Only that recovery's own plan knows what is left. */
 final class BegunRecovery {
     private BegunRecovery() {
     }
@@ -27,11 +26,10 @@ final class BegunRecovery {
         Nodes nodes = Nodes.of(analysis);
         List<Integer> others = analysis.replicas().nodes().stream().map(BrokerCopy::id).filter(id -> !placed.contains(id))
             .toList();
-        String what = "a recovery was begun and is not finished: " + nodes.name(placed) + Names.verb(placed.size(), "has", "have")
-            + " the recovered metadata log, " + (others.isEmpty() ? "and the block is not lifted everywhere"
-            : "and " + nodes.name(others) + Names.verb(others.size(), "does", "do") + " not");
+        String what = "a recovery was begun and is not finished: it has reached " + nodes.name(placed)
+            + (others.isEmpty() ? ", and the block is not lifted everywhere" : ", but not " + nodes.name(others));
         Assessment assessment = Assessment.of(Urgency.ACT_NOW, Shared.BEGUN_RECOVERY, IncidentWords.sentence(what)).about(placed)
-            .as(Assessment.Role.CAUSE)
+            .as(Assessment.Role.CAUSE_OF_ALL)
             .because("Nodes with the old log can form a quorum of their own. The recovered log has a much higher leader epoch, "
                 + "so it would win the next election, and they would halt.")
             .needs(Action.of(Action.Type.HOLD, "Start no node, except by the steps of that recovery."))

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Assessment;
@@ -26,6 +28,7 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.crash.ClusterAtEnd.Trace;
 import kraftaudit.replay.health.Incident;
 import kraftaudit.replay.state.Change;
@@ -50,6 +53,7 @@ final class EarlierRepairs {
         repairs.with(Trace.OVERTAKEN).forEach(node -> found.add(repairs.overtaken(node)));
         repairs.with(Trace.BLOCKED).forEach(node -> found.add(repairs.blocked(node)));
         repairs.marks.forEach(mark -> found.add(repairs.done(mark)));
+        repairs.settingsOfRecovery().ifPresent(found::add);
         repairs.stuck().ifPresent(found::add);
         BegunRecovery.of(analysis).ifPresent(found::add);
         return found;
@@ -100,7 +104,7 @@ final class EarlierRepairs {
             assessment = beforeStart();
         }
         return new Problem(CrashChecks.RULE, Effect.NOTE, -1, Where.nowhere(), what, List.of(),
-            Optional.of(assessment.needs(RepairActions.restoreSetting(overridden(mark)).stream().toList())));
+            Optional.of(assessment.needs(RepairActions.restoreSetting(overridden(Set.of(mark.at().epoch()))).stream().toList())));
     }
 
     private Assessment beforeStart() {
@@ -113,8 +117,22 @@ final class EarlierRepairs {
         return Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, summary).as(Role.CAUSE).needs(Action.start(nodes.all()));
     }
 
-    /** The topics that still have the setting of a repair, and may have allowed unclean election before it. */
-    private Map<Entity, Boolean> overridden(Event.ProducerIds mark) {
+    /** A recovery writes the same records as a repair, into an epoch that has no leader. */
+    private Optional<Problem> settingsOfRecovery() {
+        Set<Integer> epochs = analysis.cluster().copies().stream().flatMap(copy -> copy.epochs().stream())
+            .filter(span -> span.startIsHere() && span.leaderChange().isEmpty()).map(EpochSpan::epoch)
+            .filter(epoch -> marks.stream().noneMatch(mark -> mark.at().epoch() == epoch)).collect(Collectors.toSet());
+        if (epochs.isEmpty() || analysis.recovery().isPresent()) {
+            return Optional.empty();
+        }
+        String what = "a recovery has turned unclean leader election off for some topics";
+        return RepairActions.restoreSetting(overridden(epochs)).map(restore -> new Problem(CrashChecks.RULE, Effect.NOTE, -1,
+            Where.nowhere(), what, List.of(), Optional.of(Assessment.of(Urgency.OVER,
+                RootCause.own(EarlierRepairs.class, epochs), IncidentWords.sentence(what)).needs(restore))));
+    }
+
+    /** The topics that still have the setting from one of these epochs, and may have allowed unclean election before it. */
+    private Map<Entity, Boolean> overridden(Set<Integer> epochs) {
         Map<String, Change> last = new LinkedHashMap<>();
         for (Change change : analysis.journal().changes()) {
             if (change.has(RepairRecords.UNCLEAN_ELECTION)) {
@@ -124,7 +142,7 @@ final class EarlierRepairs {
         Map<Entity, Boolean> topics = new LinkedHashMap<>();
         last.forEach((name, change) -> analysis.end().flatMap(end -> end.topic(name)).ifPresent(topic -> {
             boolean ownSetting = change.of(RepairRecords.UNCLEAN_ELECTION).before().isGiven();
-            if (change.at().epoch() == mark.at().epoch() && (ownSetting || analysis.replicas().mayElectUncleanlyByDefault())) {
+            if (epochs.contains(change.at().epoch()) && (ownSetting || analysis.replicas().mayElectUncleanlyByDefault())) {
                 topics.put(topic, ownSetting);
             }
         }));

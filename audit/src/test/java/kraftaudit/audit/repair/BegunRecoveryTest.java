@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kraftaudit.audit.Captures;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.cli.CommandLineTool;
 import kraftaudit.replay.crash.Step;
@@ -65,6 +66,42 @@ class BegunRecoveryTest {
             assertEquals(List.of(), planned.effects(Step.class));
             Files.writeString(log.resolve("0-REPAIR-IN-PROGRESS.log"), "");
         }
+    }
+
+    /** The step was killed after it had moved the old log away, so only the block says what happened. */
+    @Test
+    void aSwapThatWasInterruptedIsKnownByItsBlock() throws Exception {
+        Path copies = Planned.unpack("old-plan-says-complete", folder).resolve("crash");
+        Path log = copies.resolve("node1/data/" + LOG);
+        Files.move(log, folder.resolve("old"));
+        Files.writeString(Files.createDirectory(log).resolve("0-REPAIR-IN-PROGRESS.log"),
+            "kraft-audit is replacing this metadata log, and moves the old one to\n");
+        Planned planned = Planned.stopped(copies);
+        assertEquals(List.of(Type.HOLD, Type.CHECK), planned.types());
+        assertEquals(List.of(1), planned.first().nodes());
+    }
+
+    @Test
+    void votersWithoutALogGetNoSecondRecovery() throws Exception {
+        Path copies = folder.resolve("copies");
+        Captures.unpack(Path.of("../samples/emergencies/lost-quorum.tar.xz"), copies);
+        Path recovered = recover(copies, "--stopped", "recovered");
+        Files.move(copies.resolve("node1/data/" + LOG), folder.resolve("old"));
+        Files.move(recovered.resolve("node1/" + LOG), copies.resolve("node1/data/" + LOG));
+        assertEquals(List.of(Type.HOLD, Type.CHECK), Planned.stopped(copies).types());
+    }
+
+    /** The topic clicks allows unclean election, and the recovery turns that off. */
+    @Test
+    void theSettingThatAFinishedRecoveryHasChangedIsPutBack() throws Exception {
+        Path copies = folder.resolve("copies");
+        Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), copies);
+        Path recovered = recover(copies, "--stopped", "recovered");
+        for (String node : List.of("node1", "node2", "node3")) {
+            Files.move(copies.resolve(node + "/data/" + LOG), folder.resolve("old-" + node));
+            Files.move(recovered.resolve(node + "/" + LOG), copies.resolve(node + "/data/" + LOG));
+        }
+        assertTrue(Planned.stopped(copies).triage().script().orElseThrow().contains("change_when_in_sync clicks "));
     }
 
     private Path recover(Path copies, String option, String name) {
