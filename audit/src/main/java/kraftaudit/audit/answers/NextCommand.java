@@ -57,8 +57,8 @@ public record NextCommand(String name, String operand) {
 
     /** A command of a plan, with the tool and the PATHs as they were typed. */
     public static String filled(String command, String paths) {
-        // An option may be given only once, and the command knows better which nodes will be stopped by then.
-        String given = command.contains(" --stopped") ? paths.replaceFirst(" --stopped(=[0-9,]+)?(?= --|$)", "") : paths;
+        // The command knows better which nodes will be stopped by then, and these options could contradict it.
+        String given = command.contains(" --stopped") ? paths.replaceAll(" --(stopped|running)(=[0-9,]+)?(?= --|$)", "") : paths;
         return ON_COPIES.matcher(command).replaceFirst(found -> Matcher.quoteReplacement(tool(paths) + found.group(1) + given));
     }
 
