@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import kraftaudit.audit.start.OffsetTable;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,17 +18,19 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.Recovery;
 import kraftaudit.audit.answers.Reformatted;
-import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.diagnosis.Obstacles;
 import kraftaudit.audit.diagnosis.Repairs;
+import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Source;
 import kraftaudit.audit.repair.KeptLog;
+import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RepairRecords;
 import kraftaudit.audit.repair.SeenLimits;
 import kraftaudit.audit.rules.CheckpointWords;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.start.OffsetTable;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -163,8 +164,8 @@ public final class Planner {
             .filter(id -> after.replicas().node(id).filter(node -> node.blank() || node.isUnformatted()).isEmpty()).toList();
         Preparation preparation = new Preparation(new Obstacles(found.diagnoses(), repairs.actions()), corrections,
             Preparation.topicNames(List.of(before, after)), Preparation.addresses(known, before.settings().values()),
-            unexamined, isNeeded, Nodes.model(after).cluster(), batch, OffsetTable.of(after, repairs.repair().rescues()),
-            Preparation.segments(voters, copies));
+            unexamined, isNeeded, RepairActions.isUntried(before), Nodes.model(after).cluster(), batch,
+            OffsetTable.of(after, repairs.repair().rescues()), Preparation.segments(voters, copies));
         return new RecoveryPlan(clusterId(), dynamic, source, addition,
             known.voters().stream().map(Voter::id).distinct().sorted().toList(),
             recovery.lastProven().flatMap(VoterSpan::voters).map(set -> List.copyOf(set.ids())).orElse(List.of()), voters,

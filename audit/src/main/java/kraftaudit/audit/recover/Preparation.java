@@ -33,17 +33,18 @@ import kraftaudit.replay.state.Kind;
  * @param addresses    host and port of the former controllers, as far as they are known
  * @param notExamined  the brokers whose partition folders were not copied
  * @param isNeeded     false if the copies show nothing that keeps the old quorum from electing a leader
+ * @param isUntried    whether the log has records or a level that kraft-audit does not know
  * @param cluster      what the gate applies the plan to
  * @param repair       the part of the corrections that lets only complete replicas lead
  * @param offsets      those that the plan saves, and the committed ones that are on no disk
  * @param segments     those that the new voters had when they were copied, by node
  */
 record Preparation(Obstacles obstacles, Corrections corrections, SortedMap<String, String> topicNames,
-    SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded,
+    SortedMap<Integer, String> addresses, List<Integer> notExamined, boolean isNeeded, boolean isUntried,
     ClusterAtEnd cluster, RepairBatch repair, List<OffsetTable.Row> offsets, Map<Integer, List<Content>> segments) {
 
     static final Preparation NONE = new Preparation(Obstacles.NONE, Corrections.NONE, new TreeMap<>(), new TreeMap<>(), List.of(),
-        true, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of());
+        true, false, ClusterAtEnd.UNKNOWN, RepairBatch.NONE, List.of(), Map.of());
 
     /** Audits the cluster as it will be when the new quorum starts. */
     static Obstacles obstacles(CaptureInput whole, Analysis after) {

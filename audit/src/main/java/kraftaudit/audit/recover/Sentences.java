@@ -176,6 +176,9 @@ public final class Sentences {
             warnings.add("THE QUORUM NEEDS NO RECOVERY, as far as the copies show: a majority of its voters have sound logs. "
                 + "Follow the plan of `kraft-audit audit` instead, unless those disks or their addresses are gone.");
         }
+        if (plan.preparation().isUntried()) {
+            warnings.add("NEVER TRIED ON THIS KAFKA: the metadata log has records or a level that kraft-audit does not know.");
+        }
         plan.preparation().obstacles().diagnoses().stream().filter(one -> one.urgency().compareTo(Urgency.LOST) <= 0)
             .forEach(one -> warnings.add(one.urgency().label() + ": " + one.summary()));
         return warnings;

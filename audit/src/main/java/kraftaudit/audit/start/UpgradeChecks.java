@@ -184,7 +184,8 @@ public final class UpgradeChecks {
         }
         Action step = Action.of(Type.FOLLOW_UP, switch (migration.phase()) {
             case NOT_ENABLED -> "To begin the migration again, stop the controllers and move their log directories away. Then "
-                + "format them, and start them with zookeeper.metadata.migration.enable=true and zookeeper.connect.";
+                + "format them with the cluster id that ZooKeeper has, and start them with "
+                + "zookeeper.metadata.migration.enable=true and zookeeper.connect.";
             case WAITING -> "Set zookeeper.metadata.migration.enable=true and the controller settings on each broker that has "
                 + "not registered yet, and restart it. The controller also waits for brokers that are gone but still have "
                 + "replicas.";
