@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * wanted. Several detectors can notice the same one, and then the first of them counts.
  */
 public final class Chronicle {
-    private final List<Absence> recorded;
+    private final List<Absence> faults;
     private final List<Absence> unrecorded;
 
     /**
@@ -20,7 +20,6 @@ public final class Chronicle {
      * @param nodes    the histories of the nodes that have text logs
      */
     public Chronicle(List<Absence> recorded, List<Absence> routine, Absences detected, List<NodeHistory> nodes) {
-        this.recorded = List.copyOf(recorded);
         List<Absence> all = new ArrayList<>(recorded);
         List<Absence> atEnd = nodes.stream().flatMap(node -> node.fault().stream()).toList();
         for (List<Absence> noticed : List.of(routine, detected.lostLeads(), atEnd, detected.betweenProcesses(),
@@ -33,12 +32,13 @@ public final class Chronicle {
         }
         unrecorded = Absence.withPowerLoss(all).stream().skip(recorded.size()).sorted(Comparator.comparingLong(Absence::from))
             .toList();
+        faults = Stream.concat(recorded.stream(), unrecorded.stream())
+            .filter(absence -> absence.isFault() && !absence.isCausedByLeader()).toList();
     }
 
     /** A broker that lost contact with a failed leader has no fault of its own. */
     public List<Absence> faults() {
-        return Stream.concat(recorded.stream(), unrecorded.stream())
-            .filter(absence -> absence.isFault() && !absence.isCausedByLeader()).toList();
+        return faults;
     }
 
     /** The faults that are in no incident, in the order of time. */
