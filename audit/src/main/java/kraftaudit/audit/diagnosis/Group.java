@@ -45,6 +45,12 @@ final class Group {
             return !Collections.disjoint(ownRoots(), other.ownRoots());
         }
 
+        /** A cause that is in doubt is not over, even if all that it has brought about is. */
+        private Urgency rank() {
+            boolean isOpenCause = assessment.urgency() == Urgency.UNCERTAIN && assessment.role() == Assessment.Role.CAUSE;
+            return isOpenCause ? Urgency.OVER : assessment.urgency();
+        }
+
         private List<RootCause> ownRoots() {
             return assessment.rootCauses().stream()
                 .filter(root -> !(root instanceof RootCause.OfIncident) && root != Shared.NODES_DOWN).toList();
@@ -83,7 +89,7 @@ final class Group {
     }
 
     private List<Member> ranked() {
-        return members.stream().sorted(Comparator.comparing((Member member) -> member.assessment().urgency())
+        return members.stream().sorted(Comparator.comparing(Member::rank)
             .thenComparing(member -> member.assessment().role())).toList();
     }
 

@@ -20,6 +20,7 @@ import kraftaudit.replay.nodes.Chronicle;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.Remedies;
+import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -94,6 +95,20 @@ public final class Histories {
         return Stream.concat(noticed.stream(), chronicle.unrecorded().stream())
             .filter(absence -> absence.lostTerm().isPresent() && absence.cause().isShown())
             .anyMatch(absence -> absence.from() >= incident.began() && absence.from() <= incident.until().timestamp());
+    }
+
+    /** The elections that a voter caused while it could not catch up. Without pre-vote, each of its campaigns ends a term. */
+    public List<Incident> stormsOf(Absence fault) {
+        return analysis.unplanned().stream().filter(incident -> incident.type() == Incident.Type.ELECTION_STORM)
+            .filter(storm -> fault.isHeldBack() && storm.episodes().stream().allMatch(elections -> isWithin(elections, fault)))
+            .toList();
+    }
+
+    /** Whether the last election of a storm was held during a fault, or came of its last timeout. */
+    private boolean isWithin(Episode storm, Absence fault) {
+        List<Term> terms = absences.terms();
+        long last = storm.ended().map(Cause::time).orElse(terms.get(terms.size() - 1).elected());
+        return fault.from() <= last && last - fault.notice().back().orElse(last) <= OUTLIVED_MS;
     }
 
     /** Why some nodes are down at the end. Those that only wait for the others are not blamed. */

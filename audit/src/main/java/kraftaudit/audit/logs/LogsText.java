@@ -131,13 +131,13 @@ public final class LogsText {
             return "Check the network between " + node + " and the controllers.";
         }
         if (missing instanceof CutStarts) {
-            return Stories.GIVE_TIME;
+            return AbsenceWords.GIVE_TIME;
         }
         if (missing instanceof WrongAddress) {
             return Stories.CORRECT_ADDRESS + " Then restart " + node + ".";
         }
         if (missing instanceof Missing.Explained known) {
-            return AbsenceWords.advice(known.absence().cause())
+            return AbsenceWords.advice(known.absence())
                 + (known.absence().lasts() ? " Before you start any node, run `kraft-audit audit`." : "");
         }
         return "Check whether Kafka is running on " + node + ", and whether the other nodes can connect to it. Before you start "

@@ -24,14 +24,14 @@ public final class AwayAtEnd {
         this.analysis = analysis;
         histories = Histories.of(analysis);
         quorum = QuorumSigns.atEnd(analysis);
-        lastStraw = histories.chronicle().unrecorded().stream().filter(Absence::lasts)
+        lastStraw = unrecorded()
             .filter(fault -> quorum.down().contains(fault.node()) || quorum.silent().contains(fault.node()))
             .min(Comparator.comparingLong(fault -> Math.abs(fault.from() - analysis.last().timestamp())));
     }
 
     /** Whether a node that is down with the quorum is part of that event, and has no fault of its own before or beside it. */
     public boolean isPartOfLoss(int node) {
-        Optional<Absence> fault = histories.chronicle().lasting(node);
+        Optional<Absence> fault = histories.chronicle().lasting(node).filter(AwayAtEnd::tookNodeDown);
         if (lastStraw.isEmpty() || fault.isEmpty()) {
             return true;
         }
@@ -40,8 +40,16 @@ public final class AwayAtEnd {
 
     /** The faults with which the quorum was lost. */
     public List<Absence> faultsInLoss() {
-        return histories.chronicle().unrecorded().stream()
-            .filter(fault -> lastStraw.isPresent() && fault.lasts() && isPartOfLoss(fault.node())).toList();
+        return unrecorded().filter(fault -> lastStraw.isPresent() && isPartOfLoss(fault.node())).toList();
+    }
+
+    private Stream<Absence> unrecorded() {
+        return histories.chronicle().unrecorded().stream().filter(fault -> fault.lasts() && tookNodeDown(fault));
+    }
+
+    /** A disk is exchanged when its node is already down. */
+    private static boolean tookNodeDown(Absence fault) {
+        return !fault.hasOtherDisk();
     }
 
     /** Those of some nodes that are part of the quorum's loss, and all others that have the same fault. */

@@ -14,7 +14,11 @@ final class AbsenceSteps {
 
     static List<Action> whileAway(Absence absence) {
         List<Integer> ids = List.of(absence.culprit());
-        Action check = Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence.cause()));
+        Action check = Action.of(Action.Type.CHECK, ids, AbsenceWords.advice(absence));
+        if (absence.isHeldBack()) {
+            return List.of(check, Action.of(Action.Type.CHANGE_SETTING, ids, "If the link cannot be made faster, raise "
+                + "controller.quorum.request.timeout.ms and controller.quorum.fetch.timeout.ms, for example to 30000."));
+        }
         if (absence.cause() != CauseKind.FROZEN || absence.isCausedByLeader() || absence.hasWoken()) {
             return List.of(check);
         }
@@ -28,6 +32,6 @@ final class AbsenceSteps {
     }
 
     static Action afterwards(Absence absence) {
-        return Action.of(Action.Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence.cause()));
+        return Action.of(Action.Type.FOLLOW_UP, List.of(absence.culprit()), AbsenceWords.advice(absence));
     }
 }

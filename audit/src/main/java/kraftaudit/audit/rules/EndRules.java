@@ -123,7 +123,7 @@ final class EndRules {
             boolean reported = withQuorum && (QuorumEnd.of(analysis) != QuorumEnd.NO_TROUBLE
                 || !Histories.of(analysis).isAnySeenRunning()) || !away.incidents(id).isEmpty();
             if (!reported && last.isPresent()) {
-                reportAway(Nodes.of(analysis), node, last.get(), verdict);
+                reportAway(analysis, node, last.get(), verdict);
             } else if (!withQuorum && !node.liveness().mayBeDown()) {
                 node.unanswered().ifPresent(silence -> reportUnanswered(analysis, node, silence, verdict));
             }
@@ -179,7 +179,8 @@ final class EndRules {
         return analysis.last().timestamp() - absence.from() > Histories.OUTLIVED_MS;
     }
 
-    private static void reportAway(Nodes nodes, NodeHistory node, Absence absence, Verdict verdict) {
+    private static void reportAway(Analysis analysis, NodeHistory node, Absence absence, Verdict verdict) {
+        Nodes nodes = Nodes.of(analysis);
         List<Integer> ids = List.of(node.id());
         String found = AbsenceWords.clauses(List.of(absence), nodes::name).get(0)
             + ", and has not fetched the metadata log since " + TimeWords.second(absence.from());
@@ -188,7 +189,7 @@ final class EndRules {
             : List.of(start, AbsenceSteps.afterwards(absence));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.DOWN, RootCause.own(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
-                .blaming(node.blame())
+                .joining(Histories.of(analysis).stormsOf(absence).stream().map(RootCause::of).toList()).blaming(node.blame())
                 .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name).stream().toList()).needs(next)));
     }
 

@@ -63,7 +63,7 @@ final class IncidentAssessments {
             .affecting(partitions).because(rest).because(why()).inShort(cause()).needs(actions()).needs(precautions());
         List<RootCause> same = ofOwnBrokers();
         if (incident.type() == Incident.Type.ELECTION_STORM) {
-            return Histories.of(analysis).losesLeaderForKnownCause(incident) ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
+            return hasKnownCause() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
         }
         if (!same.isEmpty()) {
             return whole.joining(same).as(Assessment.Role.DETAIL);
@@ -72,6 +72,13 @@ final class IncidentAssessments {
             return whole.as(Assessment.Role.DETAIL);
         }
         return onlyWaitsForStarts() ? whole.as(Assessment.Role.CONSEQUENCE) : whole;
+    }
+
+    /** Whether some faults explain a storm of elections. */
+    private boolean hasKnownCause() {
+        Histories histories = Histories.of(analysis);
+        return histories.losesLeaderForKnownCause(incident)
+            || histories.chronicle().faults().stream().anyMatch(fault -> histories.stormsOf(fault).contains(incident));
     }
 
     /** Whether all that happened is one halt or failed restart, which the node's text log tells better. */
@@ -144,8 +151,8 @@ final class IncidentAssessments {
             case NO_QUORUM_LEADER -> Urgency.DOWN;
             case REPLICAS_OUT_OF_SYNC, STUCK_REASSIGNMENT, LOST_CHANGES -> Urgency.AT_RISK;
             // Faults that each cost an election say themselves whether they are over. A stopped quorum elects nobody.
-            case ELECTION_STORM -> Histories.of(analysis).losesLeaderForKnownCause(incident)
-                || Nodes.of(analysis).quorum().hasNoLeader() ? Urgency.UNCERTAIN : Urgency.AT_RISK;
+            case ELECTION_STORM -> hasKnownCause() || Nodes.of(analysis).quorum().hasNoLeader()
+                ? Urgency.UNCERTAIN : Urgency.AT_RISK;
             case VOTERS_BEHIND -> incident.of(Episode.Type.VOTER_DOWN).isEmpty() ? Urgency.UNCERTAIN : Urgency.AT_RISK;
             case UNEXPLAINED_RESTART -> isLeftDown() ? Urgency.AT_RISK : Urgency.UNCERTAIN;
             case ROLLING_RESTART, RESTART, FULL_SHUTDOWN, UPGRADE, REASSIGNMENT, BROKER_ADDED, BROKER_REMOVED, CATCH_UP ->
@@ -302,7 +309,7 @@ final class IncidentAssessments {
     /** A node is back, but nothing shows that what struck it has been fixed. */
     private List<Action> precautions() {
         return incident.absences().stream().filter(absence -> !absence.lasts())
-            .filter(absence -> absence.isUnheard() || CAN_RECUR.contains(absence.cause()))
+            .filter(absence -> absence.isUnheard() || CAN_RECUR.contains(absence.cause()) || absence.isCutRestart())
             .filter(absence -> Histories.of(analysis).node(absence.node()).unstated()
                 .filter(present -> present.cause() == absence.cause()).isEmpty())
             .map(AbsenceSteps::afterwards).toList();

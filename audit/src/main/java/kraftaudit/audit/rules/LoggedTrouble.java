@@ -121,6 +121,11 @@ final class LoggedTrouble {
             broken(verdict, Severity.NOTE, trouble, List.of());
             return;
         }
+        List<RootCause> ofPeer = outdated ? List.of() : sameEvent.ofAbsentPeer(trouble);
+        if (!ofPeer.isEmpty()) {
+            broken(verdict, trouble.kind().severity(), trouble, List.of(stated(trouble, Urgency.DOWN, ofPeer).as(Role.DETAIL)));
+            return;
+        }
         Optional<Urgency> urgency = urgency(trouble, outdated);
         List<RootCause> shared = urgency.map(known -> sameEvent.rootCauses(trouble, known)).orElse(List.of());
         if (trouble.mayBeForged() && trouble.kind() != Kind.UNRECOGNIZED && shared.isEmpty() && !isConfirmed(trouble)) {

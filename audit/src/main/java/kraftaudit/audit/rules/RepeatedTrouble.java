@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
@@ -30,10 +31,13 @@ import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Reachability;
+import kraftaudit.replay.nodes.Rhythm;
 
 /** Faults that are over. Those with the same cause on the same nodes are one diagnosis, because it will happen again. */
 final class RepeatedTrouble {
     private static final int LISTED = 5;
+    /** Fewer occasions have no rhythm. */
+    private static final int SERIES = 3;
 
     private final Map<RootCause, Assessment> byRoot = new HashMap<>();
 
@@ -66,8 +70,9 @@ final class RepeatedTrouble {
                 key -> new ArrayList<>()).add(new Occasion(RootCause.own(RepeatedTrouble.class, fault), List.of(fault)));
         }
         alike.forEach((pattern, occasions) -> {
-            if (occasions.size() > 1 || !(occasions.get(0).root() instanceof RootCause.OfIncident)) {
-                Assessment all = assess(Nodes.of(analysis), pattern, occasions);
+            boolean isOneIncident = occasions.size() == 1 && occasions.get(0).root() instanceof RootCause.OfIncident;
+            if (!isOneIncident || mayGoOn(analysis, occasions)) {
+                Assessment all = assess(analysis, pattern, occasions);
                 occasions.forEach(occasion -> byRoot.put(occasion.root(), all));
             }
         });
@@ -105,7 +110,8 @@ final class RepeatedTrouble {
         return !incident.lasts() && !incident.mayLoseData() && oneCause && (stalls || kind == CauseKind.KILLED);
     }
 
-    private static Assessment assess(Nodes nodes, Pattern pattern, List<Occasion> occasions) {
+    private static Assessment assess(Analysis analysis, Pattern pattern, List<Occasion> occasions) {
+        Nodes nodes = Nodes.of(analysis);
         List<Absence> absences = occasions.stream().flatMap(occasion -> occasion.faults().stream())
             .sorted(Comparator.comparingLong(Absence::from)).toList();
         int times = pattern.nodes().size() > 1 ? occasions.size() : absences.size();
@@ -115,11 +121,13 @@ final class RepeatedTrouble {
         Urgency urgency = switch (pattern.reach()) {
             case BROKEN -> Urgency.AT_RISK;
             case NOT_SHOWN -> Urgency.UNCERTAIN;
-            case RESTORED -> Urgency.OVER;
+            case RESTORED -> mayGoOn(analysis, occasions) ? Urgency.UNCERTAIN : Urgency.OVER;
         };
         Blame blame = Blame.of(absences);
         Assessment assessment = Assessment.of(urgency, occasions.stream().map(Occasion::root).toList(),
                 English.sentences(List.of(summary)))
+            .joining(absences.stream().flatMap(fault -> Histories.of(analysis).stormsOf(fault).stream()).map(RootCause::of)
+                .toList())
             .as(Assessment.Role.CAUSE).at(absences.get(0).from()).about(blame.nodes()).blaming(blame)
             .because(times == 1 ? List.of() : List.of("It happened " + list(nodes, pattern, absences) + "."))
             .needs(times == 1 && urgency == Urgency.OVER ? List.of()
@@ -132,15 +140,33 @@ final class RepeatedTrouble {
         if (urgency == Urgency.OVER) {
             return assessment;
         }
+        if (pattern.reach() == Reachability.RESTORED) {
+            return assessment.saying(assessment.summary() + " The files end too soon to show that this has stopped.");
+        }
         return assessment.saying(assessment.summary() + " The files do not show whether the other nodes can reach "
                 + (times == 1 ? "it" : nodes.name(blame.nodes())) + " again.")
             .because("The node can look healthy even while a firewall blocks connections to it.");
     }
 
+    /** Whether the files end before a series has shown that it is over. */
+    private static boolean mayGoOn(Analysis analysis, List<Occasion> occasions) {
+        List<Absence> all = occasions.stream().flatMap(occasion -> occasion.faults().stream())
+            .sorted(Comparator.comparingLong(Absence::from)).toList();
+        // Nodes that are struck together count once.
+        long[] onsets = IntStream.range(0, all.size()).filter(i -> i == 0 || !all.get(i).beginsWith(all.get(i - 1)))
+            .mapToLong(i -> all.get(i).from()).toArray();
+        if (onsets.length < SERIES) {
+            return false;
+        }
+        long latest = onsets[onsets.length - 1];
+        long interval = (latest - onsets[onsets.length - SERIES]) / (SERIES - 1);
+        return !Rhythm.hasEnded(interval, analysis.last().timestamp() - latest);
+    }
+
     private static String once(Nodes nodes, Pattern pattern, Absence absence) {
         String length = absence.frozenFor().isPresent() ? " for " + TimeWords.lasted(absence.frozenFor().getAsLong()) : "";
-        return nodes.name(List.of(absence.node())) + " " + verb(pattern) + length
-            + (absence.isMissedLate() ? " at or before " : " at ") + TimeWords.second(absence.from())
+        return nodes.name(List.of(absence.node())) + " " + (absence.isHeldBack() ? AbsenceWords.HELD_BACK : verb(pattern))
+            + length + (absence.isMissedLate() ? " at or before " : " at ") + TimeWords.second(absence.from())
             + (pattern.nodes().isEmpty() ? " while leading the quorum." : ".");
     }
 

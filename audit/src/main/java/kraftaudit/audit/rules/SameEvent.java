@@ -81,6 +81,11 @@ final class SameEvent {
                 roots.add(Shared.FAILED_ELECTIONS);
             }
             roots.addAll(new AwayAtEnd(analysis).of(node));
+        } else if (trouble.kind() == LogTrouble.Kind.FAILED_EARLIER) {
+            AwayAtEnd away = new AwayAtEnd(analysis);
+            if (away.faultsInLoss().stream().anyMatch(trouble::tells)) {
+                roots.addAll(away.of(node));
+            }
         } else if (trouble.kind() == LogTrouble.Kind.ONGOING && Trait.ABOUT_PEER.isIn(trouble.events().get(0))) {
             stillOutOfSync(node).forEach(one -> roots.add(RootCause.of(one)));
         }
@@ -115,6 +120,22 @@ final class SameEvent {
         }
         return rootCauses(trouble, Urgency.AT_RISK).isEmpty()
             && analysis.unplanned().stream().anyMatch(incident -> endsDuring(event, incident, AFTERMATH_MS));
+    }
+
+    /** If a start only waits for nodes that are gone, what reports the first of them. Otherwise the list is empty. */
+    List<RootCause> ofAbsentPeer(LogTrouble trouble) {
+        List<Integer> peers = trouble.events().stream().filter(Trait.ABOUT_PEER::isIn)
+            .flatMap(event -> nodes.all().stream().filter(id -> isAboutAbsent(event, id))).toList();
+        if (trouble.kind() != LogTrouble.Kind.BLOCKED || peers.size() < trouble.events().size()) {
+            return List.of();
+        }
+        return new AwayAtEnd(analysis).of(peers.get(0)).stream().limit(1).toList();
+    }
+
+    /** A node that only went down together with the caller does not explain why the calls failed until then. */
+    private boolean isAboutAbsent(LogEvent event, int peer) {
+        return event.peer().equals(Optional.of(Integer.toString(peer))) && Histories.of(analysis).node(peer).last()
+            .filter(absence -> event.last().millis() - absence.from() > Histories.OUTLIVED_MS).isPresent();
     }
 
     /** Whether its truncations are all part of what unclean elections cost. */

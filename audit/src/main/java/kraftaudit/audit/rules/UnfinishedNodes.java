@@ -11,20 +11,24 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.LogWords;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.AwayAtEnd;
 import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.cluster.FailedCalls;
 import kraftaudit.replay.cluster.Startup;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
+import kraftaudit.replay.nodes.Chronicle;
 import kraftaudit.replay.nodes.CutStarts;
 import kraftaudit.replay.nodes.NodeEnd;
 
@@ -66,7 +70,7 @@ final class UnfinishedNodes {
             .joining(new AwayAtEnd(analysis).incidents(node))
             .as(Assessment.Role.CAUSE).about(ids).blaming(cut.blame(node)).at(cut.since().utc().orElse(-1))
             .because(story.rest().orElseThrow()).shownBy(List.of(cut.latest().ending().orElseThrow().line().toString()))
-            .needs(Action.of(Action.Type.CHECK, ids, Stories.GIVE_TIME)).needs(Action.start(ids));
+            .needs(Action.of(Action.Type.CHECK, ids, AbsenceWords.GIVE_TIME)).needs(Action.start(ids));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", story.headline(), List.of(assessment));
     }
 
@@ -88,12 +92,17 @@ final class UnfinishedNodes {
 
     static void checkVoters(ClusterInput input, Verdict verdict) {
         UnfinishedNodes rule = new UnfinishedNodes(input.analysis(), verdict);
-        ClusterEnd.of(input.analysis()).nodes().stream().filter(node -> node.vote() == NodeEnd.Vote.STUCK)
-            .forEach(node -> rule.reportStuck(node.id()));
+        Chronicle chronicle = Histories.of(input.analysis()).chronicle();
+        for (NodeEnd node : ClusterEnd.of(input.analysis()).nodes()) {
+            Optional<Absence> slowLink = chronicle.lasting(node.id()).filter(Absence::isHeldBack);
+            if (node.vote() == NodeEnd.Vote.STUCK || slowLink.isPresent() && node.state() == NodeEnd.State.UP) {
+                rule.reportStuck(node.id(), slowLink);
+            }
+        }
     }
 
     /** A voter that hears no leader stands for election, which unseats the leader unless the release has pre-vote. */
-    private void reportStuck(int node) {
+    private void reportStuck(int node, Optional<Absence> slowLink) {
         List<Integer> ids = List.of(node);
         List<RootCause> effects = analysis.unplanned().stream().filter(Incident::lasts)
             .filter(incident -> incident.type() == Incident.Type.ELECTION_STORM
@@ -106,14 +115,16 @@ final class UnfinishedNodes {
         String found = nodes.name(ids) + " is running, but its metadata log does not grow";
         Assessment assessment = Assessment.of(Urgency.AT_RISK, UnfinishedNodes.class, IncidentWords.sentence(found))
             .joining(effects).as(Assessment.Role.CAUSE).about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids));
-        if (timeouts.isPresent()) {
-            assessment = assessment.blaming(new Blame(CauseKind.SLOW_NETWORK, ids))
-                .because("Its requests to the leader time out (" + timeouts.get().line() + "). A voter that hears no leader "
-                    + "stands for election, which can unseat the leader.")
-                .needs(Action.of(Action.Type.CHECK, ids, "Check the bandwidth and the latency of its link to the other "
-                    + "controllers."))
-                .needs(Action.of(Action.Type.CHANGE_SETTING, ids, "If the link cannot be made faster, raise "
-                    + "controller.quorum.request.timeout.ms and controller.quorum.fetch.timeout.ms, for example to 30000."));
+        if (slowLink.isPresent()) {
+            assessment = assessment.blaming(slowLink.get().blame()).at(slowLink.get().from())
+                .because(AbsenceWords.evidence(slowLink.get(), nodes::name).stream().toList())
+                .because("A voter that hears no leader stands for election, which can unseat the leader.")
+                .needs(AbsenceSteps.whileAway(slowLink.get()));
+        } else if (timeouts.isPresent()) {
+            assessment = assessment.because("Its requests to the leader time out (" + timeouts.get().line() + "). The files do "
+                    + "not show whether its link is slow or cut.")
+                .needs(Action.of(Action.Type.CHECK, ids, "Check its link to the other controllers in both directions, and the "
+                    + "bandwidth and the latency of that link."));
         } else {
             assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
                 "Find out why it does not fetch from the leader. Look for errors of the RaftManager in server.log."));

@@ -18,6 +18,10 @@ import kraftaudit.replay.nodes.NodeHistory;
 /** Why nodes were away. Clauses have no full stop. */
 @SuppressWarnings("exports")
 public final class AbsenceWords {
+    public static final String HELD_BACK = "could not keep up with the quorum over a slow link";
+    public static final String GIVE_TIME = "Give Kafka more time to start. Look for a startup or liveness probe, or for a time "
+        + "limit of systemd or Docker.";
+
     private AbsenceWords() {
     }
 
@@ -68,6 +72,15 @@ public final class AbsenceWords {
         if (absence.isCausedByLeader()) {
             return calls.map(line -> "Requests from several nodes to " + names.apply(List.of(absence.culprit())) + " timed out ("
                 + line + ").");
+        }
+        if (absence.isCutRestart()) {
+            return Optional.of(log + " shows no fatal error in those starts (" + absence.cutStarts().orElseThrow().latest()
+                .ending().orElseThrow().line() + "). Each ended after about the same time, which points to a probe or a time "
+                + "limit.");
+        }
+        if (absence.isHeldBack()) {
+            return calls.map(line -> "The leader answered when " + node + " asked for its vote, but fetches timed out (" + line
+                + "). So the link is not cut, but too slow for larger messages.");
         }
         if (absence.isKilledInShutdown()) {
             return reported.map(line -> log + " breaks off during the shutdown, and the next start had to recover the "
@@ -125,6 +138,19 @@ public final class AbsenceWords {
     }
 
     /** What to do so that a cause ends and does not come back. It names the event, as the headline may be about another. */
+    public static String advice(Absence absence) {
+        if (absence.isCutRestart()) {
+            return GIVE_TIME;
+        }
+        if (absence.isHeldBack()) {
+            return "Check the bandwidth and the latency of the link to the other controllers, because fetches timed out.";
+        }
+        if (absence.hasOtherDisk()) {
+            return "Find out what happened to the disk, because it does not hold the files that Kafka left.";
+        }
+        return advice(absence.cause());
+    }
+
     public static String advice(CauseKind cause) {
         return switch (cause) {
             case KILLED -> "Find out why Kafka was killed. Look for the kernel's OOM killer, a failed liveness probe, a "
@@ -153,6 +179,10 @@ public final class AbsenceWords {
         if (absence.cause() == CauseKind.POWER_LOSS) {
             return Optional.of("lost power");
         }
+        if (absence.hasOtherDisk() && absence.lasts()) {
+            return Optional.of("was shut down and now seems to have "
+                + (absence.cause() == CauseKind.DISK_REPLACED ? "a new disk" : "an older copy of the data"));
+        }
         if (absence.cause() == CauseKind.DISK_REPLACED) {
             boolean killed = absence.ending().filter(ending -> ending.kind() == Ending.Kind.VANISHED).isPresent();
             return Optional.of((killed ? "was killed" : "went down") + " and came back with a new disk");
@@ -170,6 +200,13 @@ public final class AbsenceWords {
         }
         if (absence.isFailedRestart()) {
             return Optional.of("failed to restart");
+        }
+        if (absence.isCutRestart()) {
+            return Optional.of("was shut down, and " + absence.cutStarts().orElseThrow().ended().size()
+                + " starts in a row were ended before they had finished");
+        }
+        if (absence.isHeldBack()) {
+            return Optional.of(HELD_BACK);
         }
         if (!absence.isStall() && !absence.isUnheard()) {
             return Optional.empty();

@@ -57,10 +57,11 @@ class CausesTest {
         }
     }
 
+    /** The files end before three of their intervals have passed, so the series may go on. */
     @Test
     void threeFreezesOfTheLeaderAreOneDiagnosis() throws Exception {
         JsonNode audit = audit(input("controller-freezes"));
-        assertEquals(List.of("OVER FROZEN [1,2,3]"), typedDiagnoses(audit));
+        assertEquals(List.of("UNCERTAIN FROZEN [1,2,3]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "active controller froze 3 times, for 16 s");
         assertHas(audit.at("/diagnoses/0/cause").asText(), "18:40:22", "18:40:46", "18:41:07");
         assertHas(audit.get("plan").toString(), "garbage collector");
@@ -70,8 +71,16 @@ class CausesTest {
     void withoutTextLogsAFreezeIsNotToldFromABrokenNetwork() throws Exception {
         String nodes = input("controller-freezes");
         JsonNode audit = audit(nodes + "/node1/data", nodes + "/node2/data", nodes + "/node3/data");
-        assertEquals(List.of("OVER NOT_SHOWN [1,2,3]"), typedDiagnoses(audit));
+        assertEquals(List.of("UNCERTAIN NOT_SHOWN [1,2,3]"), typedDiagnoses(audit));
         assertHas(first(audit, "summary"), "active controller froze or was cut off 3 times");
+    }
+
+    @Test
+    void aStartThatWaitsForNodesThatAreDownNeedsNoStepOfItsOwn() throws Exception {
+        JsonNode audit = audit(input("one-node-came-back"));
+        assertEquals(List.of(), audit.get("plan").valueStream().filter(step -> step.get("action").asText().equals("CHECK"))
+            .filter(step -> step.get("nodes").toString().equals("[2]")).toList());
+        assertEquals("DOWN KILLED [1,2,3]", typedDiagnoses(audit).get(0));
     }
 
     /** It was down for 110 s. The log has no records while the cluster is idle, so it only gives an upper bound. */

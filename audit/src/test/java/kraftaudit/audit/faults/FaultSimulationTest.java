@@ -85,7 +85,8 @@ class FaultSimulationTest {
 
     /** Each of these once broke an invariant. */
     @ParameterizedTest
-    @ValueSource(longs = {10161, 10275, 10860, 10954, 11116, 11202, 11302, 20469, 20473, 20528, 20813, 21107})
+    @ValueSource(longs = {10161, 10275, 10860, 10954, 11116, 11202, 11302, 20469, 20473, 20528, 20813, 21107, 30365, 30981,
+        40269, 40501, 40800, 50103, 51900, 51931})
     void overlappingFaultsAreToldRightly(long seed) throws Exception {
         assertEquals(List.of(), FaultCampaign.judge(new History(seed), FaultCampaign.less(seed), folder,
             UnaryOperator.identity()));

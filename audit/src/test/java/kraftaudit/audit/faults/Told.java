@@ -9,6 +9,7 @@ import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.ChosenLogs;
 import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.WrongAddress;
 
 /**
  * A fault, or several of one kind, as the values of a command have it.
@@ -40,11 +41,17 @@ public record Told(String kind, List<Integer> nodes, State state, long time) {
             absence.from());
     }
 
+    private static Told of(WrongAddress wrong) {
+        return new Told(wrong.blame(wrong.node()).kind().name(), List.of(wrong.node()), wrong.lasts() ? State.LASTS : State.OVER,
+            wrong.since().millis());
+    }
+
     /** What {@code incidents} tells: within its incidents, and beside them. */
     static List<Told> byIncidents(Analysis analysis) {
         Stream<Absence> within = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream());
         Stream<Absence> beside = Histories.of(analysis).chronicle().unrecorded().stream();
-        return Stream.concat(within, beside).filter(absence -> !absence.isCausedByLeader()).map(Told::of).toList();
+        Stream<Told> away = Stream.concat(within, beside).filter(absence -> !absence.isCausedByLeader()).map(Told::of);
+        return Stream.concat(away, Histories.of(analysis).absences().wrongAddresses().stream().map(Told::of)).toList();
     }
 
     static List<Told> byLogs(CaptureInput capture) {

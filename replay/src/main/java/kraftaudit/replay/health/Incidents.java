@@ -131,7 +131,10 @@ public final class Incidents {
         Predicate<Episode> excused = Routine.excusedBy(members, end);
         EpisodeGroup shutdown = new EpisodeGroup(end);
         EpisodeGroup rest = new EpisodeGroup(end);
-        members.forEach(member -> member.episodes().forEach(episode -> (excused.test(episode) ? shutdown : rest).add(episode)));
+        for (EpisodeGroup member : members) {
+            boolean vanished = intent.hasVanished(member.down());
+            member.episodes().forEach(episode -> (excused.test(episode) && !vanished ? shutdown : rest).add(episode));
+        }
         if (shutdown.down() != null) {
             groups(Incident.Type.FULL_SHUTDOWN).add(shutdown);
         } else {

@@ -10,6 +10,7 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Term;
@@ -81,10 +82,15 @@ final class Intent {
         return down.lasts() && (notices.absence(down).filter(Absence::isSilent).isPresent() || notices.lacksShutdown(down));
     }
 
-    /** A restart may have been wanted, but a halt or a start that fails never is. */
+    /** Whether the text log of a broker shows that its process ended without a shutdown, whatever its fencing looks like. */
+    boolean hasVanished(Episode down) {
+        return notices.absence(down).flatMap(Absence::ending).filter(end -> end.kind() == Ending.Kind.VANISHED).isPresent();
+    }
+
+    /** A restart may have been wanted, but a halt or a start that fails or is cut off never is. */
     boolean wentWrong(Episode down) {
         return notices.absence(down).filter(absence -> absence.isStated() && absence.ending().isPresent()
-            || absence.isFailedRestart()).isPresent();
+            || absence.isFailedRestart() || absence.isCutRestart()).isPresent();
     }
 
     /** Whether a broker went down, and neither the metadata log nor its text log shows a shutdown. */

@@ -22,6 +22,7 @@ import kraftaudit.replay.cluster.Journal;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.nodes.Rhythm;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Brokers;
@@ -36,8 +37,6 @@ public final class QuorumHealth {
     /** This many leaders within {@link #STORM_MS} are a storm. A rolling restart of five controllers causes at most five. */
     public static final int STORM = 6;
     public static final long STORM_MS = 60 * Thresholds.MINUTE;
-    /** A storm is over once it has paused for this many of its own intervals. */
-    private static final int QUIET_INTERVALS = 3;
     private static final int NO_OP = 20;
 
     private final CaptureHistory history;
@@ -163,7 +162,7 @@ public final class QuorumHealth {
             long interval = (latest.timestamp() - elected.get(last - STORM + 1).at().timestamp()) / (STORM - 1);
             long quiet = log.get(log.size() - 1).run().lastTimestamp() - latest.timestamp();
             add(Episode.Type.ELECTION_STORM, count, cause(Cause.Type.QUORUM_LEADER, elected.get(first).at()),
-                quiet < QUIET_INTERVALS * interval ? null : cause(Cause.Type.QUORUM_LEADER, latest));
+                Rhythm.hasEnded(interval, quiet) ? cause(Cause.Type.QUORUM_LEADER, latest) : null);
         }
     }
 

@@ -1,6 +1,7 @@
 package kraftaudit.replay.lives;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +28,19 @@ final class CallSpells {
         "[ReplicaFetcher ", Purpose.REPLICATION);
     private static final String GREETING = "Cancelled in-flight API_VERSIONS ";
     private static final Pattern WAITED = Pattern.compile("due to node ([0-9]{1,9}) .{1,100}?" + Standstills.WAITED);
+    private static final String VOTE_LOST = "Insufficient remaining votes to become ";
+    /** Kafka 3 lists the voters that said no, and Kafka 4 the state of each. */
+    private static final Pattern REJECTED = Pattern.compile("rejected by \\[([0-9, ]{1,200})]"
+        + "|([0-9]{1,9})=VoterState\\([^=]{0,20}=ReplicaKey\\([^)]{0,80}\\), state=REJECTED");
 
     private final List<Spell> spells = new ArrayList<>();
+    /** When each voter refused its vote, unless a call to it has timed out since. */
+    private final Map<Integer, Stamp> answered = new HashMap<>();
 
     private record Call(int peer, Purpose purpose, boolean timedOut) {
     }
 
-    private record Spell(Call call, Stamp first, Stamp last, long line) {
+    private record Spell(Call call, Stamp first, Stamp last, long line, int answers) {
     }
 
     /**
@@ -54,6 +61,10 @@ final class CallSpells {
                 purpose(text).flatMap(purpose -> greeting(Integer.parseInt(waited.group(1)), purpose, timedOut))
                     .ifPresent(call -> add(call, stamp, line));
             }
+        } else if (text.startsWith(VOTE_LOST, from) && stamp.isKnown()) {
+            answered.clear();
+            REJECTED.matcher(text).results().map(found -> found.group(found.group(1) == null ? 2 : 1))
+                .flatMap(ids -> Stream.of(ids.split(", "))).forEach(id -> answered.put(Context.number(id, 0), stamp));
         }
     }
 
@@ -73,21 +84,24 @@ final class CallSpells {
         if (!stamp.isKnown()) {
             return;
         }
+        Stamp answer = call.purpose() == Purpose.QUORUM && call.timedOut() ? answered.remove(call.peer()) : null;
+        int answers = answer != null && Math.abs(stamp.written() - answer.written()) < GAP ? 1 : 0;
         for (int i = spells.size() - 1; i >= 0; i--) {
             Spell spell = spells.get(i);
             if (spell.call().equals(call) && Math.abs(stamp.written() - spell.last().written()) < GAP) {
-                spells.set(i, new Spell(call, spell.first(), stamp, spell.line()));
+                spells.set(i, new Spell(call, spell.first(), stamp, spell.line(), spell.answers() + answers));
                 return;
             }
         }
         if (spells.size() == MOST) {
             spells.remove(0);
         }
-        spells.add(new Spell(call, stamp, stamp, line));
+        spells.add(new Spell(call, stamp, stamp, line, answers));
     }
 
     Stream<FailedCalls> calls(String file, Function<Stamp, LogTime> clock) {
         return spells.stream().map(spell -> new FailedCalls(spell.call().peer(), spell.call().purpose(),
-            spell.call().timedOut(), clock.apply(spell.first()), clock.apply(spell.last()), new LogLine(file, spell.line())));
+            spell.call().timedOut(), clock.apply(spell.first()), clock.apply(spell.last()), new LogLine(file, spell.line()),
+            spell.answers()));
     }
 }

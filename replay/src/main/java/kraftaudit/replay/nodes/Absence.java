@@ -14,11 +14,13 @@ import kraftaudit.replay.cluster.LogEvent;
  * @param lostTerm     its term as leader of the quorum, if that broke off when it went away
  * @param ending       how the process that was serving ended
  * @param failedStarts the starts that failed while it was away
+ * @param cutStarts    those that something ended
  * @param reported     the line that shows the cause, if the process went on or the next one logged it
  * @param calls        the failed calls from or to the node that show the cause
  */
 public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term> lostTerm, Optional<Ending> ending,
-                      List<Ending> failedStarts, Optional<LogEvent> reported, Optional<FailedCalls> calls, Onset onset) {
+                      List<Ending> failedStarts, Optional<CutStarts> cutStarts, Optional<LogEvent> reported,
+                      Optional<FailedCalls> calls, Onset onset) {
     public Absence {
         failedStarts = List.copyOf(failedStarts);
     }
@@ -26,7 +28,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     static Absence unexplained(Notice notice, Optional<Term> lostTerm) {
         Onset onset = lostTerm.map(term -> Onset.at(term.last())).orElse(new Onset(notice.time(), !notice.isLate()));
         return new Absence(notice, CauseKind.NOT_SHOWN, notice.node(), lostTerm, Optional.empty(), List.of(), Optional.empty(),
-            Optional.empty(), onset);
+            Optional.empty(), Optional.empty(), onset);
     }
 
     Absence dated(Onset other) {
@@ -34,7 +36,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     }
 
     Absence at(Onset other) {
-        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, reported, calls, other);
+        return new Absence(notice, cause, culprit, lostTerm, ending, failedStarts, cutStarts, reported, calls, other);
     }
 
     /** It cannot have begun before the node's last sign of life. */
@@ -43,26 +45,30 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     }
 
     Absence as(CauseKind kind) {
-        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, calls, onset);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, cutStarts, reported, calls, onset);
     }
 
-    Absence endedBy(Optional<Ending> end, List<Ending> failed) {
-        return new Absence(notice, cause, culprit, lostTerm, end, failed, reported, calls, onset);
+    Absence endedBy(Optional<Ending> end, List<Ending> failed, Optional<CutStarts> cut) {
+        return new Absence(notice, cause, culprit, lostTerm, end, failed, cut, reported, calls, onset);
     }
 
     Absence reportedAs(CauseKind kind, LogEvent event) {
-        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, Optional.of(event), calls, onset);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, cutStarts, Optional.of(event), calls, onset);
     }
 
     Absence shownAs(CauseKind kind, FailedCalls failed) {
-        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, reported, Optional.of(failed), onset);
+        return new Absence(notice, kind, culprit, lostTerm, ending, failedStarts, cutStarts, reported, Optional.of(failed),
+            onset);
     }
 
     Absence causedBy(int other) {
-        return new Absence(notice, cause, other, lostTerm, ending, failedStarts, reported, calls, onset);
+        return new Absence(notice, cause, other, lostTerm, ending, failedStarts, cutStarts, reported, calls, onset);
     }
 
     public Blame blame() {
+        if (isCutRestart()) {
+            return cutStarts.orElseThrow().blame(culprit);
+        }
         CauseKind kind = isFailedRestart() ? CauseKind.of(failedStarts.get(failedStarts.size() - 1)) : cause;
         return new Blame(kind, List.of(culprit));
     }
@@ -77,7 +83,7 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** Whether the files show a cause that nobody wanted. */
     public boolean isFault() {
-        return family().isShown() || isStated();
+        return family().isShown() || isStated() || isCutRestart();
     }
 
     /** Its kind, as far as it decides whether two faults are one. A power loss looks like a kill on a node that lost no data. */
@@ -93,6 +99,12 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
     public boolean isStated() {
         return !failedStarts.isEmpty() && (cause == CauseKind.STOPPED || !cause.isShown())
             || ending.filter(Ending::isFailure).isPresent();
+    }
+
+    /** Whether that is the end of its process, or of a start that followed. */
+    public boolean includes(Ending end) {
+        return ending.equals(Optional.of(end)) || failedStarts.contains(end)
+            || cutStarts.filter(cut -> cut.include(end)).isPresent();
     }
 
     /** Whether both can have begun at the same moment. */
@@ -116,7 +128,20 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         if (ending.isPresent() && other.ending.isPresent()) {
             return ending.equals(other.ending) || lasts() && other.lasts();
         }
-        return overlaps(other) && !isAfterEndOf(other) && !other.isAfterEndOf(this);
+        return overlaps(other) && !isAfterEndOf(other) && !other.isAfterEndOf(this) && !wokeBeforeEndOf(other)
+            && !other.wokeBeforeEndOf(this);
+    }
+
+    /** Whether it adds nothing to another absence. Calls that fail without a pause show one fault. */
+    boolean isToldBy(Absence other) {
+        boolean sameCalls = node() == other.node() && calls.isPresent() && calls.equals(other.calls);
+        return isSameAs(other) || sameCalls && (other.lasts() || !lasts());
+    }
+
+    /** Whether its process went on after a freeze, and then ended in another absence. */
+    private boolean wokeBeforeEndOf(Absence other) {
+        return cause == CauseKind.FROZEN && other.ending.isPresent()
+            && reported.filter(awake -> awake.first().millis() < other.from()).isPresent();
     }
 
     /** Whether it struck a later process than another absence did. */
@@ -174,6 +199,16 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.STOPPED && !failedStarts.isEmpty();
     }
 
+    /** Whether the node was shut down, and something kept ending its starts after that. */
+    public boolean isCutRestart() {
+        return cause == CauseKind.STOPPED && failedStarts.isEmpty() && cutStarts.isPresent();
+    }
+
+    /** Whether it is a voter whose link carries votes, but is too slow for its fetches. */
+    public boolean isHeldBack() {
+        return cause == CauseKind.SLOW_NETWORK && calls.filter(Contacts::showSlowLink).isPresent();
+    }
+
     /** Whether the process worked on after its term. Then it had lost the lead for another reason. */
     boolean outlivedTerm() {
         if (cause == CauseKind.CUT_OFF) {
@@ -190,8 +225,8 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         return cause == CauseKind.KILLED && ending.filter(end -> end.kind() == Ending.Kind.SHUTDOWN_UNFINISHED).isPresent();
     }
 
-    /** Whether the node came back with other files than it had left. */
-    private boolean hasOtherDisk() {
+    /** Whether the node has other files than it had left. */
+    public boolean hasOtherDisk() {
         return cause == CauseKind.DISK_REPLACED || cause == CauseKind.DISK_RESTORED;
     }
 

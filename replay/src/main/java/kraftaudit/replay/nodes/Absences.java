@@ -226,6 +226,25 @@ public final class Absences {
         return found;
     }
 
+    /** The times when a voter could not catch up over a slow link. One is over if the voter's copy has a later record. */
+    List<Absence> slowLinks() {
+        List<Absence> found = new ArrayList<>();
+        for (NodeLog log : dated().toList()) {
+            int node = log.nodeId().getAsInt();
+            for (FailedCalls calls : contacts.slowLinks(node)) {
+                long until = calls.last().millis();
+                boolean caughtUp = sightings.containsKey(node) && sightings.get(node).time() > until;
+                boolean goesOn = contacts.end() - until <= Contacts.SOON_MS && log.current().filter(Missing::serves).isPresent();
+                if (caughtUp || goesOn) {
+                    Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, calls.first().millis(), false),
+                        caughtUp ? OptionalLong.of(until) : OptionalLong.empty());
+                    found.add(Absence.unexplained(notice, Optional.empty()).shownAs(CauseKind.SLOW_NETWORK, calls));
+                }
+            }
+        }
+        return found;
+    }
+
     private static Absence frozen(int node, long from, LogEvent awake, Optional<Term> lostTerm) {
         Notice notice = new Notice(node, Notice.Type.STALL, new Origin(-1, -1, from, false),
             OptionalLong.of(awake.first().millis()));
@@ -244,7 +263,7 @@ public final class Absences {
 
     private static boolean isTold(Absence absence) {
         return absence.cause().isShown() && absence.cause() != CauseKind.STOPPED || absence.ending().isPresent()
-            || absence.reported().isPresent() || !absence.failedStarts().isEmpty();
+            || absence.reported().isPresent() || !absence.failedStarts().isEmpty() || absence.cutStarts().isPresent();
     }
 
     private Absence explain(Absence open, NodeLog log) {
@@ -294,12 +313,14 @@ public final class Absences {
 
     // ---- the process ended ----
 
-    private static Absence ended(Absence open, Optional<Ending> ending, List<Ending> failedStarts) {
+    /** @param starts the processes that ended while the node was away */
+    private static Absence ended(Absence open, Optional<Ending> ending, List<KafkaProcess> starts) {
         boolean asked = open.notice().type() == Notice.Type.CONTROLLED_SHUTDOWN;
         // A fatal error can lead to a controlled shutdown, and a missing file can hide the lines of one.
         Optional<Ending> telling = ending.filter(end -> !asked || end.stated().isPresent());
         CauseKind cause = telling.map(CauseKind::of).orElse(asked ? CauseKind.STOPPED : CauseKind.NOT_SHOWN);
-        return open.endedBy(telling, failedStarts).as(cause);
+        List<Ending> failed = starts.stream().flatMap(start -> start.ending().stream()).filter(Ending::isFailure).toList();
+        return open.endedBy(telling, failed, CutStarts.among(starts)).as(cause);
     }
 
     private static Absence left(Absence open, NodeLog log) {
@@ -311,7 +332,7 @@ public final class Absences {
             || end.kind() != Ending.Kind.VANISHED && isIn(end, from - SLACK_MS, Math.max(until, from + SLACK_MS)));
         long away = ending.map(end -> end.at().millis()).orElse(from);
         List<KafkaProcess> others = log.processes().stream().filter(process -> process != serving.orElse(null)).toList();
-        Absence left = ended(open, ending, failures(others, away, until));
+        Absence left = ended(open, ending, endedIn(others, away, until));
         return ending.filter(any -> !open.lasts()).flatMap(end -> Comeback.after(end, log))
             .map(found -> left.reportedAs(found.cause(), found.shownBy())).orElse(left);
     }
@@ -337,7 +358,7 @@ public final class Absences {
         List<KafkaProcess> earlier = begun.subList(0, begun.size() - 1);
         Optional<KafkaProcess> serving = lastServing(earlier, notice.time());
         List<KafkaProcess> between = earlier.subList(serving.map(earlier::indexOf).orElse(-1) + 1, earlier.size());
-        return ended(open, serving.flatMap(KafkaProcess::ending), failures(between, 0, notice.time()));
+        return ended(open, serving.flatMap(KafkaProcess::ending), endedIn(between, 0, notice.time()));
     }
 
     private static Optional<KafkaProcess> lastServing(List<KafkaProcess> processes, long time) {
@@ -347,9 +368,9 @@ public final class Absences {
         }).reduce((earlier, later) -> later);
     }
 
-    private static List<Ending> failures(List<KafkaProcess> processes, long from, long until) {
-        return processes.stream().flatMap(process -> process.ending().stream())
-            .filter(ending -> ending.isFailure() && isIn(ending, from, until)).toList();
+    private static List<KafkaProcess> endedIn(List<KafkaProcess> processes, long from, long until) {
+        return processes.stream().filter(process -> process.ending().filter(ending -> isIn(ending, from, until)).isPresent())
+            .toList();
     }
 
     private static boolean isIn(Ending ending, long from, long until) {

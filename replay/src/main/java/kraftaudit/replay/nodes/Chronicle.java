@@ -23,9 +23,9 @@ public final class Chronicle {
         List<Absence> all = new ArrayList<>(recorded);
         List<Absence> atEnd = nodes.stream().flatMap(node -> node.fault().stream()).toList();
         for (List<Absence> noticed : List.of(routine, detected.lostLeads(), atEnd, detected.betweenProcesses(),
-            detected.standstills(), detected.isolations())) {
+            detected.standstills(), detected.slowLinks(), detected.isolations())) {
             for (Absence absence : noticed) {
-                if (absence.isFault() && all.stream().filter(Absence::isFault).noneMatch(absence::isSameAs)) {
+                if (absence.isFault() && all.stream().filter(Absence::isFault).noneMatch(absence::isToldBy)) {
                     all.add(absence);
                 }
             }

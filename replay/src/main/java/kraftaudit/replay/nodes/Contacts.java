@@ -1,5 +1,7 @@
 package kraftaudit.replay.nodes;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,8 @@ final class Contacts {
     /** A broker that is out of touch for about this long is fenced. */
     private static final long ISOLATED_MS = 8_000;
     static final long SOON_MS = 10_000;
+    /** One answer between two timeouts can be the end of a cut. */
+    private static final int ANSWERS_OF_SLOW_LINK = 3;
 
     private final List<Call> all;
     private final long end;
@@ -78,6 +82,44 @@ final class Contacts {
         }
         return toControllersBy(node).filter(call -> call.goesOnAt(time)).map(Call::failed)
             .filter(failed -> failed.peer() != node && (failed.peer() < 0 || !othersMiss(failed.peer(), node, time))).findFirst();
+    }
+
+    /**
+     * The times when a voter alone had timeouts on its fetches, although the leaders kept answering its requests for votes. Only
+     * small messages get through in time, so its link is slow and not cut. Each time is one row of calls, to whichever node led.
+     */
+    List<FailedCalls> slowLinks(int node) {
+        List<FailedCalls> timeouts = toControllersBy(node).map(Call::failed)
+            .filter(failed -> failed.purpose() == Purpose.QUORUM && failed.timedOut())
+            .sorted(Comparator.comparing(FailedCalls::first)).toList();
+        List<FailedCalls> rows = new ArrayList<>();
+        for (FailedCalls next : timeouts) {
+            boolean goesOn = !rows.isEmpty() && next.first().millis() - rows.get(rows.size() - 1).last().millis() <= SOON_MS;
+            rows.add(goesOn ? joined(rows.remove(rows.size() - 1), next) : next);
+        }
+        return rows.stream().filter(row -> showSlowLink(row) && !othersTimeOutToo(node, row)).toList();
+    }
+
+    static boolean showSlowLink(FailedCalls calls) {
+        return calls.answers() >= ANSWERS_OF_SLOW_LINK;
+    }
+
+    private static FailedCalls joined(FailedCalls row, FailedCalls next) {
+        return new FailedCalls(row.peer(), row.purpose(), true, row.first(), Collections.max(List.of(row.last(), next.last())),
+            row.line(), row.answers() + next.answers());
+    }
+
+    /** If the fetches of several nodes time out from the same moment on, the leader or the whole network may be slow. */
+    private boolean othersTimeOutToo(int node, FailedCalls row) {
+        return all.stream().filter(call -> call.caller() != node && call.isToController()).map(Call::failed)
+            .anyMatch(failed -> failed.timedOut() && failed.peer() != node && failed.last().millis() >= row.first().millis()
+                && failed.first().millis() <= row.first().millis() + REPEATED_WITHIN_MS);
+    }
+
+    /** The slow link of a voter at a time. */
+    Optional<FailedCalls> slowLink(int node, long time) {
+        return slowLinks(node).stream().filter(row -> row.first().millis() < time && time - row.last().millis() <= SOON_MS)
+            .findFirst();
     }
 
     /** Whether fetches failed for long while the leader that they went to wrote on. */

@@ -3,14 +3,14 @@ package kraftaudit.replay.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.cluster.KafkaProcess;
 import kraftaudit.replay.cluster.LogTime;
 import kraftaudit.replay.cluster.NodeLog;
-import kraftaudit.replay.cluster.Startup;
 
 /**
- * The last starts of a node, which something outside Kafka ended in one phase and after about the same time. A probe or a time
- * limit does that.
+ * Starts of a node in a row, which something outside Kafka ended after about the same time. A probe or a time limit does that,
+ * in whatever phase the start is by then.
  *
  * @param ended at least two, in their order
  */
@@ -24,19 +24,21 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
         List<KafkaProcess> all = new ArrayList<>(log.processes());
         Optional<KafkaProcess> underWay = log.current().filter(process -> process.ending().isEmpty());
         underWay.ifPresent(all::remove);
+        return among(all).filter(found -> underWay.stream()
+            .allMatch(process -> process.startup().isPresent() && lived(process) <= 2 * found.longest()));
+    }
+
+    /** The last of some processes that have all ended. */
+    static Optional<CutStarts> among(List<KafkaProcess> all) {
         List<KafkaProcess> ended = new ArrayList<>();
         for (int i = all.size() - 1; i >= 0 && isCutLike(all.get(i), all.get(all.size() - 1)); i--) {
             ended.add(0, all.get(i));
         }
-        CutStarts found = new CutStarts(ended);
-        boolean gotFurther = ended.size() > 1 && underWay.filter(process -> process.startup().isEmpty()
-            || lived(process) > 2 * found.longest()).isPresent();
-        return ended.size() < 2 || gotFurther ? Optional.empty() : Optional.of(found);
+        return ended.size() < 2 ? Optional.empty() : Optional.of(new CutStarts(ended));
     }
 
     private static boolean isCutLike(KafkaProcess process, KafkaProcess latest) {
         return process.startup().isPresent() && process.ending().filter(ending -> !ending.isFailure()).isPresent()
-            && process.startup().map(Startup::phase).equals(latest.startup().map(Startup::phase))
             && 2 * Math.min(lived(process), lived(latest)) >= Math.max(lived(process), lived(latest));
     }
 
@@ -47,6 +49,10 @@ public record CutStarts(List<KafkaProcess> ended) implements Missing {
     /** For how many milliseconds the longest of them logged. */
     public long longest() {
         return ended.stream().mapToLong(CutStarts::lived).max().orElseThrow();
+    }
+
+    public boolean include(Ending ending) {
+        return ended.stream().anyMatch(process -> process.ending().equals(Optional.of(ending)));
     }
 
     public KafkaProcess latest() {

@@ -19,6 +19,10 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
     WrongAddress, CutStarts {
     LogTime since();
 
+    default boolean lasts() {
+        return true;
+    }
+
     /** The text logs alone seldom show why a node stays away. */
     default Blame blame(int node) {
         return new Blame(CauseKind.NOT_SHOWN, List.of(node));
@@ -34,6 +38,11 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
         @Override
         public Blame blame(int node) {
             return absence.blame();
+        }
+
+        @Override
+        public boolean lasts() {
+            return absence.lasts();
         }
     }
 
@@ -62,11 +71,6 @@ public sealed interface Missing permits Missing.ShutDown, Missing.FormerLeader, 
         TextLogs cluster = new TextLogs(Remedies.onClockOf(log, all).toList(), List.of());
         if (cluster.ofNode(node).stream().anyMatch(other -> other.last().compareTo(log.last()) > 0)) {
             return Optional.empty();
-        }
-        Optional<WrongAddress> address = WrongAddress.of(cluster).stream()
-            .filter(wrong -> wrong.corrected().isEmpty() && log.processes().contains(wrong.process())).findFirst();
-        if (address.isPresent()) {
-            return Optional.of(address.get());
         }
         if (log.current().filter(Missing::serves).isPresent()) {
             // A caller that has never finished starting may have a wrong address.

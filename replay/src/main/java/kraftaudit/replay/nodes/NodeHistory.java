@@ -100,17 +100,21 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
         return failure().or(() -> last.filter(any -> blame().kind() == CauseKind.KILLED));
     }
 
-    /** The fault for which it is away at the end, unless it has another disk since. */
+    /** The fault for which it is away at the end. The files of another disk do not date one, but a recorded shutdown does. */
     Optional<Absence> fault() {
         if (disk == CauseKind.POWER_LOSS) {
             return last.map(absence -> absence.cause() == CauseKind.KILLED ? absence.as(disk) : absence);
         }
-        return last.filter(absence -> !disk.isShown());
+        if (disk.isShown()) {
+            return last.filter(absence -> absence.notice().isOfFencing() && absence.cause() == CauseKind.STOPPED)
+                .filter(absence -> !absence.isFault()).map(absence -> absence.as(disk));
+        }
+        return last;
     }
 
     /** Whether its text log ends with a shutdown. */
     public boolean isLeftStopped() {
         return process.isEmpty() && last.filter(absence -> absence.cause() == CauseKind.STOPPED)
-            .filter(absence -> absence.ending().isPresent() && absence.failedStarts().isEmpty()).isPresent();
+            .filter(absence -> absence.ending().isPresent() && !absence.isFault()).isPresent();
     }
 }

@@ -35,10 +35,15 @@ final class Onsets {
         }
         boolean fellSilent = absence.cause() == CauseKind.KILLED && !absence.isKilledInShutdown()
             || absence.cause() == CauseKind.FROZEN && absence.lasts() && absence.isSilent() && !absence.isCausedByLeader();
+        boolean onlyFetches = sightings.containsKey(absence.node()) && sightings.get(absence.node()).isObserver();
+        if (fellSilent && absence.cause() == CauseKind.FROZEN && onlyFetches) {
+            // It cannot have cost the quorum its leader.
+            dated = apartFromQuorum(dated);
+        }
         return fellSilent ? dated.notBefore(lastLine(absence, log)) : dated;
     }
 
-    /** Without a leader, all nodes fail to call and all logs stand still. Only the next election shows who is cut off. */
+    /** Without a leader, all nodes fail to call and all logs stand still. Only the next election shows who is missing. */
     private Absence apartFromQuorum(Absence cut) {
         Optional<Long> elected = nextElection(cut.from());
         boolean fencedBefore = cut.notice().isOfFencing() && cut.notice().time() < elected.orElse(0L);

@@ -114,6 +114,7 @@ final class Stalls {
         int leader = terms.get(begun - 1).leader();
         return contacts.oneWay(open.node(), leader, terms.get(begun - 1).elected(), time)
             .map(calls -> open.shownAs(CauseKind.CUT_OFF, calls).causedBy(leader))
+            .or(() -> contacts.slowLink(open.node(), time).map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> contacts.delay(open.node(), leader, time, isStruggle(time))
                 .map(calls -> open.shownAs(CauseKind.SLOW_NETWORK, calls)))
             .or(() -> begun < 2 ? Optional.empty() : stranded(open, terms.get(begun - 2), leader, time))

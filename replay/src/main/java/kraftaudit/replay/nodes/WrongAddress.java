@@ -22,8 +22,14 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
     private static final String ADVERTISED = "advertised.listeners";
     private static final Pattern VOTER = Pattern.compile("([0-9]+)@([^:\\[]+)(:[0-9]+)");
 
+    /** Those of one text log, which is one of {@code all}. */
+    public static List<WrongAddress> in(NodeLog log, TextLogs all) {
+        return of(new TextLogs(Remedies.onClockOf(log, all).toList(), List.of())).stream()
+            .filter(wrong -> log.processes().contains(wrong.process())).toList();
+    }
+
     /** Those of all nodes whose time zone is known. */
-    public static List<WrongAddress> of(TextLogs logs) {
+    static List<WrongAddress> of(TextLogs logs) {
         return of(logs, new Contacts(logs));
     }
 
@@ -51,6 +57,11 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
         return new Blame(CauseKind.SETTING, List.of(broker));
     }
 
+    @Override
+    public boolean lasts() {
+        return corrected.isEmpty();
+    }
+
     /** The value that did not work. */
     public Optional<String> advertised() {
         return process.settings().orElseThrow().value(ADVERTISED);
@@ -58,7 +69,7 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
 
     /** Whether it still keeps the followers of a leader from catching up. */
     public boolean blocks(int leader) {
-        return corrected.isEmpty() && leader == node;
+        return lasts() && leader == node;
     }
 
     /** @param from the process with the new address, and those after it */

@@ -114,7 +114,7 @@ class AbsencesTest {
     }
 
     private static Absence absence(Notice.Type type, OptionalLong back, CopyNotes.Kafka process, String lines) {
-        Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120));
+        Sighting sighting = new Sighting(new Origin(40, 1, at(91), false), process, at(120), true);
         return new Absences(List.of(new Term(1, 1, ZERO, at(120), OptionalLong.empty(), true)), logs(lines), Map.of(11, sighting))
             .explain(new Notice(11, type, new Origin(50, 1, at(100), false), back));
     }

@@ -33,6 +33,7 @@ import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.nodes.Blame;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Comeback;
+import kraftaudit.replay.nodes.CutStarts;
 import kraftaudit.replay.nodes.Meaning.Trait;
 import kraftaudit.replay.nodes.Missing;
 import kraftaudit.replay.nodes.Remedies;
@@ -184,8 +185,9 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
     private static List<Missing> unstated(NodeLog node, List<LogTrouble> logged, List<Absence> faults, TextLogs logs) {
         List<Missing> found = faults.stream()
             .filter(fault -> !fault.isStated() && logged.stream().noneMatch(trouble -> trouble.tells(fault)))
-            .map(Missing.Explained::new).collect(Collectors.toList());
-        boolean isExplained = faults.stream().anyMatch(Absence::lasts)
+            .map(fault -> told(fault, node)).collect(Collectors.toList());
+        found.addAll(WrongAddress.in(node, logs));
+        boolean isExplained = faults.stream().anyMatch(Absence::lasts) || found.stream().anyMatch(Missing::lasts)
             || logged.stream().anyMatch(trouble -> trouble.kind == Kind.DOWN || trouble.kind == Kind.BLOCKED);
         if (!isExplained) {
             Missing.of(node, logs).ifPresent(found::add);
@@ -193,9 +195,14 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         return found;
     }
 
+    /** While starts keep being ended, that matters more than how the node went down. */
+    private static Missing told(Absence fault, NodeLog node) {
+        Optional<CutStarts> cut = fault.lasts() ? CutStarts.of(node) : Optional.empty();
+        return cut.isPresent() ? cut.get() : new Missing.Explained(fault);
+    }
+
     private static LogTrouble of(NodeLog node, Missing missing) {
-        boolean isOver = missing instanceof Missing.Explained known && !known.absence().lasts();
-        return new LogTrouble(isOver ? Kind.SURVIVED : Kind.ONGOING, node, List.of(), List.of(),
+        return new LogTrouble(missing.lasts() ? Kind.ONGOING : Kind.SURVIVED, node, List.of(), List.of(),
             missing.blame(node.nodeId().orElseThrow()), Optional.empty(), Optional.of(missing));
     }
 
@@ -204,8 +211,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         if (!node.nodeId().equals(OptionalInt.of(fault.node()))) {
             return false;
         }
-        return fault.ending().filter(endings::contains).isPresent() || !Collections.disjoint(fault.failedStarts(), endings)
-            || fault.reported().filter(events::contains).isPresent()
+        return endings.stream().anyMatch(fault::includes) || fault.reported().filter(events::contains).isPresent()
             || fault.cause() == CauseKind.FROZEN && standstills().stream().anyMatch(still -> still.explains(fault.from()));
     }
 
@@ -286,13 +292,17 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
             found.addAll(recent(node, remedies));
         }
         List<Ending> vanished = node.processes().stream().flatMap(process -> process.ending().stream())
-            .filter(ending -> ending.kind() == Ending.Kind.VANISHED)
-            .filter(ending -> faults.stream().noneMatch(fault -> fault.lasts() && fault.ending().equals(Optional.of(ending))))
-            .toList();
+            .filter(ending -> ending.kind() == Ending.Kind.VANISHED && !isPartOfLasting(ending, node, faults)).toList();
         if (!vanished.isEmpty()) {
             found.add(new LogTrouble(Kind.VANISHED, node, vanished, List.of()));
         }
         return found;
+    }
+
+    /** Whether a process ended in trouble from which the node has not come back. That is not over, and is told as a whole. */
+    private static boolean isPartOfLasting(Ending ending, NodeLog node, List<Absence> faults) {
+        return CutStarts.of(node).filter(cut -> cut.include(ending)).isPresent()
+            || faults.stream().anyMatch(fault -> fault.lasts() && fault.includes(ending));
     }
 
     /** Kafka's own topics are always written with acks=all. */

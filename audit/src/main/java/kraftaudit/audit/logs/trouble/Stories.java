@@ -31,8 +31,6 @@ import kraftaudit.replay.nodes.WrongAddress;
 public final class Stories {
     public static final String CORRECT_ADDRESS = "Set advertised.listeners to addresses that the other brokers can reach.";
 
-    public static final String GIVE_TIME = "Give Kafka more time to start. Look for a startup or liveness probe, or for a time "
-        + "limit of systemd or Docker.";
 
     /** A longer message of an exception goes below the headline. */
     private static final int LONGEST_IN_HEADLINE = 100;
@@ -217,8 +215,9 @@ public final class Stories {
     /** @param node what to call the node */
     public static Tale of(CutStarts cut, String node) {
         return Tale.of("something keeps ending " + node + " before it has finished starting",
-            "its last " + cut.ended().size() + " starts were each ended within " + TimeWords.lasted(cut.longest()) + ", while "
-                + LogWords.phase(cut.latest().startup().orElseThrow()) + " (" + cut.latest().ending().orElseThrow().line() + ")",
+            "its last " + cut.ended().size() + " starts were each ended within " + TimeWords.lasted(cut.longest())
+                + ", the last one while " + LogWords.phase(cut.latest().startup().orElseThrow())
+                + " (" + cut.latest().ending().orElseThrow().line() + ")",
             "Kafka logged no fatal error, so that points to a probe or a time limit");
     }
 

@@ -1,0 +1,14 @@
+package kraftaudit.replay.nodes;
+
+/** Something that happens again and again. The pause before the next time is no end. */
+public final class Rhythm {
+    private static final int QUIET_INTERVALS = 3;
+
+    private Rhythm() {
+    }
+
+    /** Whether it has paused for several of its own intervals. Both are in milliseconds. */
+    public static boolean hasEnded(long interval, long quiet) {
+        return quiet >= QUIET_INTERVALS * interval;
+    }
+}
