@@ -24,6 +24,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -98,10 +99,16 @@ final class Clients implements AutoCloseable {
         NewTopic wanted = new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", Integer.toString(replicas - 1),
             "segment.ms", topic.equals(ORDERS) ? "4000" : "3600000"));
         await(topic + " exists", () -> {
-            if (!admin.listTopics().names().get().contains(topic)) {
+            // Only the controller knows. A broker can still list a topic that was just deleted.
+            try {
                 admin.createTopics(List.of(wanted)).all().get();
+                return true;
+            } catch (ExecutionException refused) {
+                if (refused.getCause() instanceof TopicExistsException) {
+                    return true;
+                }
+                throw refused;
             }
-            return true;
         });
     }
 

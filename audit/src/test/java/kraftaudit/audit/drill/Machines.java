@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.written.Samples;
@@ -188,7 +189,16 @@ final class Machines implements AutoCloseable {
         }
         long pid = Long.parseLong(Files.readString(file).strip());
         started.computeIfAbsent(node, id -> new HashSet<>()).add(pid);
-        return ProcessHandle.of(pid).filter(found -> found.info().commandLine().orElse("").contains(config(node).toString()));
+        // A process has no command line at the moment at which a script hands over to the next program.
+        for (int look = 0; look < 5 && ProcessHandle.of(pid).isPresent(); look++) {
+            Optional<ProcessHandle> own = ProcessHandle.of(pid)
+                .filter(found -> found.info().commandLine().orElse("").contains(config(node).toString()));
+            if (own.isPresent()) {
+                return own;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        }
+        return Optional.empty();
     }
 
     boolean isRunning(int node) throws IOException {
