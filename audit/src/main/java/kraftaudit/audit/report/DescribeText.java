@@ -114,7 +114,7 @@ public final class DescribeText {
         if (answer.committed() instanceof Description.Empty empty) {
             CommittedVoters proven = CommittedVoters.of(cluster);
             page.line(NAME, NAME, between ? "(" + empty.why() + ")"
-                : "(last proven: " + proven.answer() + ", " + proven.reason() + ")");
+                : "last known: " + proven.answer() + " (" + proven.reason() + ")");
         } else if (answer.committed() instanceof Description.Fixed fixed) {
             page.line(NAME, NAME, "(static voters: " + QuorumWords.voters(fixed.span()) + ")");
         }

@@ -85,8 +85,8 @@ final class PageOneHtml {
         if (single) {
             limited(facts(0));
         }
-        page.open("div", "spare").open("p", "small").link("#table", "The committed voters at every high watermark follow after "
-            + "this page.").close("p");
+        page.open("div", "spare").open("p", "small")
+            .link("#table", "The full table of committed voters is on a later page.").close("p");
         if (single) {
             page.open("div");
             HistoryHtml.lines(page, latest(QuorumLines.all(clusters.get(0).table())));

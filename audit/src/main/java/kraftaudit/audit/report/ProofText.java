@@ -33,16 +33,16 @@ public final class ProofText {
         return proof.kind() + " proves that " + proves(proof.kind()) + ": " + shownBy(proof);
     }
 
-    /** The evidence: copies, offset, file and position. */
+    /** The evidence: copies, offset, file and position. It can be of a later epoch than the records that it proves. */
     static String shownBy(Proof proof) {
         return switch (proof.kind()) {
             case CHECKPOINT -> "the name of checkpoint " + named(proof) + " on " + copies(proof.evidence())
                 + places(proof.evidence());
             case LOG_START -> "the log start of " + copies(proof.evidence()) + places(proof.evidence());
-            case EPOCH_DATA -> "data of epoch " + epoch(proof) + records(proof);
+            case EPOCH_DATA -> "data that a leader wrote" + records(proof);
             case LATER_CHANGE -> "a later voters record" + records(proof);
             case BROKER_EVENT -> "a broker or controller that had seen it committed" + records(proof);
-            case MAJORITY -> "logs of a majority of the voters, " + ends(proof) + ", still in epoch " + epoch(proof) + " by "
+            case MAJORITY -> "logs of a majority of the voters, " + ends(proof) + ", with no later epoch in "
                 + files(proof.evidence());
             case WHOLE_QUORUM -> "the stopped logs of all voters, " + ends(proof) + " (" + files(proof.evidence()) + ")";
             case OPERATOR -> "--high-watermark " + proof.endOffset();
@@ -53,10 +53,6 @@ public final class ProofText {
     private static long named(Proof proof) {
         return proof.evidence().stream().flatMapToLong(e -> e.offset().stream()).map(offset -> offset + 1).findFirst()
             .orElse(proof.endOffset());
-    }
-
-    private static String epoch(Proof proof) {
-        return proof.epoch().isPresent() ? Integer.toString(proof.epoch().getAsInt()) : "unknown";
     }
 
     private static String records(Proof proof) {
@@ -93,7 +89,7 @@ public final class ProofText {
 
     /** The assumptions of some proofs, and how this capture weakens them. */
     static void assumptions(Page page, int indent, List<Proof> proofs, List<Strain> strains) {
-        assumptions(proofs, List.of(), strains).forEach(line -> page.line(indent, indent + 4, line));
+        assumptions(proofs, List.of(), strains).forEach(line -> page.line(indent, indent + 4, line + "."));
     }
 
     /** The assumptions of proofs and voter sets on one line, then a line for each way in which this capture weakens them. */
@@ -115,7 +111,8 @@ public final class ProofText {
                     .add(strain.assumption().text());
             }
         }
-        strained.forEach((why, assumptions) -> lines.add("Weaker here, because " + why + ": " + String.join("; ", assumptions)));
+        strained.forEach((why, assumptions) -> lines.add("It is less certain here that " + String.join(", and that ", assumptions)
+            + " (" + why + ")"));
         return lines;
     }
 }

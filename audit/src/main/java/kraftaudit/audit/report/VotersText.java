@@ -70,7 +70,7 @@ public final class VotersText {
                     + BranchName.of(branch).parting());
             }
             List<Proof> shown = spans(page, cluster, branch, spans);
-            ProofText.assumptions(shown, spans, strains).forEach(line -> page.line(2, 6, line));
+            ProofText.assumptions(shown, spans, strains).forEach(line -> page.line(2, 6, line + "."));
         }
     }
 

@@ -110,7 +110,7 @@ class DescribeCompareTest {
         Path sample = Samples.folder("snapshots");
         assertTrue(run("describe", sample).lines().contains("HighWatermark:          unknown"));
         assertTrue(run("describe", sample).lines().contains("CommittedVoters:        unknown"));
-        assertTrue(String.join(" ", run("describe", sample).lines()).contains("(last proven: 1, 2, "));
+        assertTrue(String.join(" ", run("describe", sample).lines()).contains("last known: 1, 2 ("));
         JsonNode answer = run("describe", "--format", "json", sample).json().get("clusters").get(0).get("answers").get(0);
         assertTrue(answer.get("highWatermark").isNull());
         assertEquals(0, answer.get("committedVoters").size());
@@ -139,7 +139,7 @@ class DescribeCompareTest {
         write("node2", log.node("id", 2, 1));
         write("node3", log.node("id", 3, 1).without("__cluster_metadata-0/quorum-state"));
         Ran ran = run("describe", folder);
-        assertTrue(ran.flat().contains("Weaker here, because node3: its quorum-state is missing: no quorum-state was lost"),
+        assertTrue(ran.flat().contains("no quorum-state was lost (node3: its quorum-state is missing)"),
             ran.out());
         assertFalse(run("describe", "--stopped", folder).flat().contains("nothing says that the nodes were stopped"));
     }
@@ -162,7 +162,7 @@ class DescribeCompareTest {
         write("node1", log.node("id", 1, 1)
             .checkpoint(12, 1, Checkpoints.dynamic(1, WrittenLog.START, WrittenLog.START, WrittenVoter.upTo(2),
             DataValues.metadataVersion(19))));
-        String strained = "Weaker here, because node1: rule C04 is broken there: level 19: files were not edited";
+        String strained = "formatted again (node1: rule C04 is broken there: level 19)";
         assertTrue(run("describe", folder).flat().contains(strained), run("describe", folder).out());
         assertTrue(run("voters", "--details", folder).flat().contains(strained));
         assertTrue(run("voters", folder).flat().contains("`audit` reports C03 and C04"), run("voters", folder).out());

@@ -237,8 +237,8 @@ class IncompleteCapturesTest {
         String text = flat("audit", "--details", folder);
         assertTrue(text.contains("everything below offset 10 of 10 is proven (below 3 a leader is proven to have exposed it, "
             + "above that it can no longer be lost)"), text);
-        assertTrue(text.contains("below 10 by MAJORITY: logs of a majority of the voters, node1 to 10, node2 to 10, still in "
-            + "epoch 1"), text);
+        assertTrue(text.contains("below 10 by MAJORITY: logs of a majority of the voters, node1 to 10, node2 to 10, with no "
+            + "later epoch in node1/"), text);
         String section = text.substring(text.indexOf("below 10 by MAJORITY"),
             text.indexOf("copy directory id", text.indexOf("below 10 by MAJORITY")));
         for (String assumption : List.of("what a voter acknowledged had reached its disk",
