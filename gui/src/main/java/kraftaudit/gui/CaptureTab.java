@@ -131,9 +131,9 @@ final class CaptureTab extends Tab {
         return services;
     }
 
-    /** Audits the capture again, as that of nodes that were all stopped, or that may have been running. */
-    void stopped(boolean all) {
-        services = services.stopped(all);
+    /** Audits the capture again, with other flags for the state of its nodes. */
+    void nodes(List<String> flags) {
+        services = services.nodes(flags);
         reload();
     }
 

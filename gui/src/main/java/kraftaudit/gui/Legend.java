@@ -2,6 +2,7 @@ package kraftaudit.gui;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,7 +87,9 @@ final class Legend extends FlowPane {
             looks.remove(Look.PENDING);
         }
         getChildren().clear();
-        sets().forEach(set -> add(Icons.sign(Look.VOTERS, palette, set), ids(set)));
+        Set<String> named = new HashSet<>();
+        sets().forEach(set -> add(Icons.sign(Look.VOTERS, palette, set),
+            named.add(ids(set)) ? ids(set) : ids(set) + " with another directory id"));
         incidents.stream().map(Overlay::look).distinct().sorted()
             .forEach(look -> add(Icons.band(look, palette),
                 look == Look.LEADERLESS ? "incident with outage or loss" : "incident"));

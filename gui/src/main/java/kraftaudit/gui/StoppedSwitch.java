@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -8,40 +9,38 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import kraftaudit.replay.ReplayOptions;
 
-/** Says whether the nodes were running or stopped when they were copied, as {@code --stopped} does. It holds for one tab. */
+/** Says whether the nodes were running or stopped when they were copied, as the two flags do. It holds for one tab. */
 final class StoppedSwitch extends HBox {
-    private final ToggleButton running = button("Running", "left-pill", false,
-        "The nodes may have been running when they were copied");
-    private final ToggleButton stopped = button("Stopped", "right-pill", true,
+    private final ToggleButton running = button("Running", "left-pill", WindowServices.RUNNING,
+        "The cluster was running when it was copied, so unequal replicas are no sign of a crash (--running)");
+    private final ToggleButton stopped = button("Stopped", "right-pill", WindowServices.STOPPED,
         "Every node was stopped when it was copied, so the plan treats all as down and more can be proven (--stopped)");
     private Optional<CaptureTab> tab = Optional.empty();
 
     StoppedSwitch() {
         setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(new Label("Nodes  "), running, stopped);
+        getChildren().addAll(new Label("Nodes: "), running, stopped);
     }
 
-    private ToggleButton button(String text, String style, boolean all, String meaning) {
+    private ToggleButton button(String text, String style, String flag, String meaning) {
         ToggleButton button = new ToggleButton(text);
-        button.setId(all ? "stopped" : "running");
+        button.setId(flag.substring("--".length()));
         button.getStyleClass().add(style);
         button.setTooltip(new Tooltip(meaning));
         button.setAccessibleText(meaning);
         button.setOnAction(e -> {
-            if (button.isSelected()) {
-                tab.ifPresent(its -> its.stopped(all));
-            }
+            tab.ifPresent(its -> its.nodes(button.isSelected() ? List.of(flag) : List.of()));
             follow(tab);
         });
         return button;
     }
 
-    /** Neither is selected if the command line named only some nodes as stopped. */
+    /** Neither is selected until the user has said it of the whole cluster. */
     void follow(Optional<CaptureTab> selected) {
         tab = selected;
         setDisable(tab.isEmpty());
         ReplayOptions options = tab.map(its -> its.services().settings().options()).orElse(ReplayOptions.NONE);
-        running.setSelected(!options.stopped() && options.stoppedNodes().isEmpty());
+        running.setSelected(options.running());
         stopped.setSelected(options.stopped());
     }
 }

@@ -27,19 +27,18 @@ import kraftaudit.replay.ReplayOptions;
 record WindowServices(Pipe.Settings settings, List<String> options, ArchiveLimits limits,
                       Function<CaptureInput, AuditReport> audit, KeptNotes notes, Sheets sheets, Consumer<String> status,
                       Saver saver, Executor background, Executor queries) {
-    private static final String STOPPED = "--stopped";
+    static final String STOPPED = "--stopped";
+    static final String RUNNING = "--running";
 
-    /** The same with or without {@code --stopped}. */
-    WindowServices stopped(boolean all) {
+    /** The same with {@link #STOPPED}, with {@link #RUNNING}, or with neither. */
+    WindowServices nodes(List<String> flags) {
         ReplayOptions old = settings.options();
         Pipe.Settings next = new Pipe.Settings(settings.profile(), settings.schemas(),
-            new ReplayOptions(all, old.highWatermark(), old.staticVoters()), settings.threads(), settings.logZones(),
-            settings.readsTextLogs());
+            new ReplayOptions(flags.contains(STOPPED), old.highWatermark(), old.staticVoters(), List.of(),
+                flags.contains(RUNNING), List.of()), settings.threads(), settings.logZones(), settings.readsTextLogs());
         List<String> words = new ArrayList<>(options);
-        words.removeIf(word -> word.equals(STOPPED) || word.startsWith(STOPPED + "=") || word.startsWith("--running"));
-        if (all) {
-            words.add(STOPPED);
-        }
+        words.removeIf(word -> word.startsWith(STOPPED) || word.startsWith(RUNNING));
+        words.addAll(flags);
         return new WindowServices(next, words, limits, audit, notes, sheets, status, saver, background, queries);
     }
 

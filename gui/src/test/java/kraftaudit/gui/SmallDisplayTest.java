@@ -10,6 +10,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Cell;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -65,6 +66,19 @@ class SmallDisplayTest {
         opened.run(opened.window().sheets()::close);
         opened.open("lost-voter-change");
         assertFalse(auditedAsStopped(), "what is known about one capture says nothing about the next");
+    }
+
+    @Test
+    void theSwitchSaysRunningOnlyWhileTheAuditAssumesIt() {
+        opened.open("lost-voter-change");
+        ToggleButton running = (ToggleButton) opened.node("running");
+        assertFalse(opened.get(running::isSelected));
+        for (boolean expected : List.of(true, false)) {
+            opened.run(running::fire);
+            opened.until(() -> opened.window().view().isPresent());
+            assertEquals(expected, opened.get(running::isSelected));
+            assertEquals(expected, opened.model().report().cluster().options().running());
+        }
     }
 
     /** The sample adds controllers 2 and 3, and removes 3 again. */
