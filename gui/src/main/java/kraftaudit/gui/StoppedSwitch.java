@@ -19,7 +19,9 @@ final class StoppedSwitch extends HBox {
 
     StoppedSwitch() {
         setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(new Label("Nodes: "), running, stopped);
+        Label label = new Label("Nodes");
+        label.getStyleClass().add("switch-label");
+        getChildren().addAll(label, running, stopped);
     }
 
     private ToggleButton button(String text, String style, String flag, String meaning) {

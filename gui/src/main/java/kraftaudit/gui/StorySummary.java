@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.Entity;
 
@@ -66,9 +68,15 @@ record StorySummary(Exploration exploration, Triage triage, String paths, Links 
         } else {
             out.text("This is about another cluster of the capture. Choose it above to see its timeline.", "small");
         }
-        if (!diagnosis.why().isEmpty()) {
+        // An incident's details lack the sentence that its cause is unknown.
+        boolean isUnexplained = diagnosis.incident().isPresent() && diagnosis.causeKind().equals(CauseKind.NOT_SHOWN.name());
+        List<String> why = new ArrayList<>(diagnosis.why());
+        if (isUnexplained && diagnosis.shortWhy().stream().noneMatch(String.join(" ", why)::contains)) {
+            why.addAll(0, diagnosis.shortWhy());
+        }
+        if (!why.isEmpty()) {
             out.heading("Why");
-            diagnosis.why().forEach(out::text);
+            why.forEach(out::text);
         }
         plan(out);
     }

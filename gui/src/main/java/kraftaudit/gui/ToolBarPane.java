@@ -16,10 +16,9 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
-import javafx.scene.control.ToolBar;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import kraftaudit.audit.timeline.Axis;
 import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Kind;
@@ -31,8 +30,11 @@ import kraftaudit.gui.model.LaneOrder;
 import kraftaudit.replay.Status;
 import org.kordamp.ikonli.feather.Feather;
 
-/** The tool bar for the capture in the selected tab. */
-final class ToolBarPane extends ToolBar {
+/**
+ * The tool bar for the capture in the selected tab. It wraps in a narrow window. JavaFX's own ToolBar would overflow into a menu,
+ * which can stop the layout of the whole window.
+ */
+final class ToolBarPane extends StackPane {
     private final MainWindow window;
     private final MenuButton open = Icons.button(new MenuButton("Open"), Feather.FOLDER, "Open a capture");
     private final Menu recent = new Menu("Recent");
@@ -86,10 +88,11 @@ final class ToolBarPane extends ToolBar {
         export.getItems().add(item("The whole audit, as a folder for a case file …", "export-case", window::exportCase));
         export.getItems().add(new SeparatorMenuItem());
         export.getItems().add(item(Action.SAVE, "save-session"));
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        getItems().setAll(open, reload, back, forward, fit, new HBox(byOffset, byTime), search, gap, stopped, zone, filter,
-            lanes, export, theme, help);
+        FlowPane controls = new FlowPane(open, reload, back, forward, fit, new HBox(byOffset, byTime), search, stopped, zone,
+            filter, lanes, export, theme, help);
+        controls.getStyleClass().add("container");
+        getStyleClass().add("tool-bar");
+        getChildren().add(controls);
         follow(Optional.empty());
     }
 

@@ -21,6 +21,7 @@ final class ZoneMenu extends MenuButton {
     ZoneMenu(MainWindow window) {
         this.window = window;
         setId("zone");
+        setMnemonicParsing(false);
         Icons.button(this, Feather.CLOCK, "Time zone");
         follow(Optional.empty());
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Cell;
@@ -22,6 +24,7 @@ import kraftaudit.audit.timeline.Layout;
 import kraftaudit.audit.timeline.Look;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.audit.words.Zone;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +110,21 @@ class SmallDisplayTest {
             return hint.getLayoutBounds().getWidth() < search.getWidth() - 2 * search.getPadding().getLeft();
         }));
         Region tools = opened.window().tools();
-        assertTrue(opened.get(() -> tools.prefWidth(-1)) <= WIDTH);
+        assertTrue(opened.get(() -> tools.getHeight() < 2 * search.getHeight()), "the tool bar has one row");
+    }
+
+    @Test
+    void theToolBarWrapsWhenItHasNoRoom() {
+        opened.open("lost-voter-change");
+        Region tools = opened.window().tools();
+        double oneRow = opened.get(tools::getHeight);
+        try {
+            opened.run(() -> opened.window().zone(ZoneId.of("America/Argentina/Buenos_Aires")));
+            opened.until(() -> opened.window().view().filter(view -> view.timeline().getHeight() > 0).isPresent());
+            assertTrue(opened.get(tools::getHeight) > oneRow);
+        } finally {
+            opened.run(() -> Zone.enter(ZoneOffset.UTC));
+        }
     }
 
     @Test
