@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absence;
 
 /** What a finding goes back to. Assessments that have a root cause in common become one diagnosis. */
 public sealed interface RootCause {
@@ -37,6 +38,10 @@ public sealed interface RootCause {
         public int hashCode() {
             return Long.hashCode(incident.until().offset());
         }
+    }
+
+    /** A fault that is in no incident. */
+    record OfFault(Absence fault) implements RootCause {
     }
 
     /** The messages that an incident has cost, or may cost. They are a diagnosis apart for each urgency. */

@@ -34,6 +34,7 @@ import kraftaudit.replay.cluster.TextLogs;
 import kraftaudit.replay.crash.AssumedRecovery;
 import kraftaudit.replay.health.Health;
 import kraftaudit.replay.health.Incident;
+import kraftaudit.replay.nodes.Absences;
 import kraftaudit.replay.state.Change;
 import kraftaudit.replay.state.CheckpointCheck;
 import kraftaudit.replay.state.ClusterState;
@@ -204,6 +205,12 @@ public final class Analysis {
     /** What the text logs of the cluster's nodes say. */
     public TextLogs textLogs() {
         return textLogs;
+    }
+
+    /** Explains the times when nodes were away, with all sources. */
+    @SuppressWarnings("exports")
+    public Absences absences() {
+        return derived(Absences.class, self -> Absences.of(cluster, textLogs));
     }
 
     /** Settings that belong to no copy. */

@@ -4,16 +4,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.Finding;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
 import kraftaudit.audit.incidents.ChosenIncidents;
 import kraftaudit.audit.incidents.IncidentsCsv;
 import kraftaudit.audit.incidents.IncidentsDocument;
+import kraftaudit.audit.incidents.IncidentsDocument.ClusterIncidents;
 import kraftaudit.audit.incidents.IncidentsText;
 import kraftaudit.audit.incidents.Unrecorded;
 import kraftaudit.audit.report.Json;
@@ -67,27 +70,34 @@ final class IncidentsCommand extends CaptureCommand {
     @Override
     int answer(CaptureInput capture) throws IOException {
         List<ChosenIncidents> clusters = new ArrayList<>();
+        List<ClusterIncidents> entries = new ArrayList<>();
         Page page = new Page(output().style());
+        boolean whole = !period.isGiven() && wanted.isAll();
         for (CaptureHistory cluster : capture.clusters()) {
             Period part = period.of(cluster).withGap(cluster);
-            ChosenIncidents chosen = wanted.choose(capture.analysis(cluster).orThrow(), part);
+            Analysis analysis = capture.analysis(cluster).orThrow();
+            ChosenIncidents chosen = wanted.choose(analysis, part);
             List<String> outside = MissingLog.outside(cluster, part.timeFrom(), part.timeTo());
             if (format.format() == FormatOption.Format.TEXT) {
-                boolean whole = !period.isGiven() && wanted.isAll();
                 IncidentsText.write(clusters.isEmpty() ? page : page.blank(), chosen,
                     (period.isGiven() ? part.given() : "") + (wanted.isAll() ? "" : " for these options"),
-                    whole ? Unrecorded.sentences(capture.analysis(cluster).orThrow()) : List.of(), details);
+                    whole ? Unrecorded.sentences(analysis) : List.of(), details);
                 outside.forEach(sentence -> page.line(0, 2, sentence));
             } else {
                 tellOfMissing(outside);
                 tellOfMissing(CoverageWords.ofHealth(chosen.coverage(), chosen.assumedMinIsr()));
+            }
+            if (format.format() == FormatOption.Format.JSON) {
+                entries.add(ClusterIncidents.of(chosen, whole ? Optional.of(Unrecorded.of(analysis)) : Optional.empty()));
+            } else if (format.format() == FormatOption.Format.CSV && whole) {
+                tellOfMissing(Unrecorded.of(analysis).stream().map(fault -> "in no incident: " + fault.clause()).toList());
             }
             clusters.add(chosen);
         }
         print(switch (format.format()) {
             case TEXT -> page.toString();
             case CSV -> IncidentsCsv.render(clusters, output().csvRaw());
-            case JSON -> Json.write(IncidentsDocument.of(clusters));
+            case JSON -> Json.write(IncidentsDocument.of(entries));
         });
         return failOn.exitCode(() -> findings(capture, clusters));
     }

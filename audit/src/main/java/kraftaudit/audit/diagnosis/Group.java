@@ -107,9 +107,10 @@ final class Group {
 
     /** Such errors can be about another node, which is down. */
     boolean isOnlyLoggedByNodesThatAreUp() {
-        boolean onlyLogged = findings().stream().allMatch(finding -> finding.ruleId().equals("H10"));
-        return onlyLogged && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.UP).containsAll(lead().nodes()))
-            .isPresent();
+        List<String> rules = findings().stream().map(Finding::ruleId).distinct().toList();
+        List<Integer> nodes = lead().nodes();
+        return rules.equals(List.of("H10")) && !nodes.isEmpty()
+            && cluster.filter(one -> ClusterEnd.of(one.analysis()).in(NodeEnd.State.UP).containsAll(nodes)).isPresent();
     }
 
     Optional<Incident> incident() {

@@ -190,7 +190,8 @@ final class Planner {
         }
         if (action.type() == Type.RESTART) {
             boolean restartsAnyway = action.purpose() == Purpose.Simple.PLAIN && actions.stream()
-                .anyMatch(other -> other.purpose() == Purpose.Simple.FAILED_DIRECTORY && other.nodes().contains(node));
+                .filter(other -> other.type() == Type.RESTART && other.purpose() != Purpose.Simple.PLAIN)
+                .anyMatch(other -> other.nodes().contains(node));
             return !last && !restartsAnyway && nodesOf(Type.START).noneMatch(id -> id == node);
         }
         // If a node that has to lead first is held back, the last ones would lead in its place.

@@ -2,8 +2,10 @@ package kraftaudit.audit.history;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.reader.identity.ServerSettings;
@@ -19,6 +21,7 @@ import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Chronicle;
 import kraftaudit.replay.nodes.NodeHistory;
 import kraftaudit.replay.nodes.NodeSigns;
+import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.replay.nodes.Remedies;
 import kraftaudit.replay.nodes.Term;
 import kraftaudit.replay.state.Action;
@@ -37,12 +40,13 @@ public final class Histories {
     private final List<Absence> noticed;
     private final Absences absences;
     private final Remedies remedies;
+    private final Map<Integer, NodeHistory> nodes = new ConcurrentHashMap<>();
     private final Chronicle chronicle;
 
     private Histories(Analysis analysis) {
         this.analysis = analysis;
         noticed = analysis.incidents().stream().flatMap(incident -> incident.absences().stream()).toList();
-        absences = Absences.of(analysis.cluster(), analysis.textLogs());
+        absences = analysis.absences();
         remedies = new Remedies(analysis.textLogs(), credentialStored(analysis));
         List<Absence> recorded = analysis.unplanned().stream().flatMap(incident -> incident.absences().stream()).toList();
         chronicle = new Chronicle(recorded, noticed.subList(recorded.size(), noticed.size()), absences,
@@ -62,7 +66,8 @@ public final class Histories {
     }
 
     public NodeHistory node(int id) {
-        return NodeHistory.of(id, noticed, absences, analysis.replicas().states(), analysis.textLogs());
+        NodeStates states = analysis.replicas().states();
+        return nodes.computeIfAbsent(id, any -> NodeHistory.of(id, noticed, absences, states, analysis.textLogs()));
     }
 
     public Chronicle chronicle() {
@@ -87,11 +92,6 @@ public final class Histories {
         return analysis.cluster().options().running() || analysis.nodes().stream()
             .flatMap(node -> analysis.replicas().states().signs(node.id()).stream())
             .anyMatch(signs -> signs.has(NodeSigns.Sign.SEEN_RUNNING));
-    }
-
-    /** The detectors, with all sources. */
-    public Absences absences() {
-        return absences;
     }
 
     public Remedies remedies() {

@@ -21,6 +21,7 @@ import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.VoterSet;
 import kraftaudit.replay.health.Episode;
+import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd.Ballot;
@@ -47,9 +48,10 @@ public final class QuorumSigns {
                 copy.epochs().stream().mapToLong(EpochSpan::lastTimestamp).max().orElse(-1)))).toList();
         List<Integer> behind = analysis.unplanned().stream()
             .flatMap(incident -> incident.nodes(Episode.Type.VOTER_DOWN).stream()).toList();
-        List<Voter> voters = voters(analysis, copies).stream()
-            .map(id -> new Voter(id, analysis.replicas().liveness(id), behind.contains(id), hasNoLog(analysis, id),
-                isGone(analysis, id))).toList();
+        List<Integer> ids = voters(analysis, copies);
+        List<Integer> gone = gone(analysis, ids);
+        List<Voter> voters = ids.stream().map(id -> new Voter(id, analysis.replicas().liveness(id), behind.contains(id),
+            hasNoLog(analysis, id), gone.contains(id))).toList();
         List<Term> terms = analysis.cluster().branches().stream()
             .flatMap(branch -> Term.of(analysis.cluster(), branch).stream()).toList();
         return QuorumAtEnd.of(voters, ballots, terms, Math.max(0, analysis.last().epoch()));
@@ -65,10 +67,13 @@ public final class QuorumSigns {
             && analysis.nodes().stream().noneMatch(copy -> copy.id() == node && copy.disks().get(0).hasMetadataLog());
     }
 
-    /** Voters that are cut off may still elect a leader among themselves. */
-    private static boolean isGone(Analysis analysis, int voter) {
-        return Histories.of(analysis).node(voter).failure().filter(absence -> !absence.isCausedByLeader())
-            .filter(absence -> absence.cause() == CauseKind.KILLED || absence.cause() == CauseKind.FROZEN).isPresent();
+    /** The voters that were killed, froze or are cut off. If a majority is cut off, it may elect a leader of its own. */
+    private static List<Integer> gone(Analysis analysis, List<Integer> voters) {
+        List<Absence> failures = voters.stream().flatMap(id -> Histories.of(analysis).node(id).failure().stream())
+            .filter(absence -> !absence.isCausedByLeader() && absence.cause() != CauseKind.SLOW_NETWORK).toList();
+        long cutOff = failures.stream().filter(absence -> absence.cause() == CauseKind.CUT_OFF).count();
+        return failures.stream().filter(absence -> absence.cause() != CauseKind.CUT_OFF || 2 * cutOff <= voters.size())
+            .map(Absence::node).toList();
     }
 
     /** Whether the voters are known to be a setting at the end. Kafka's tools cannot add or remove such a voter. */

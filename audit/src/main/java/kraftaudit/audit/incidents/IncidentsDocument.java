@@ -20,9 +20,26 @@ import kraftaudit.replay.state.Origin;
 
 /** The JSON of {@code incidents}. */
 public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> clusters) {
-    /** @param assumedMinIsr whether 1 was assumed where nothing in the capture sets min.insync.replicas */
+    /**
+     * @param assumedMinIsr whether 1 was assumed where nothing in the capture sets min.insync.replicas
+     * @param unrecorded    null if a period or a filter was given
+     */
     public record ClusterIncidents(String clusterId, AnswersDocument.CoverageAnswer coverage, boolean assumedMinIsr,
-        List<IncidentEntry> incidents) {
+        List<IncidentEntry> incidents, Optional<List<UnrecordedFault>> unrecorded) {
+        public static ClusterIncidents of(ChosenIncidents cluster, Optional<List<Unrecorded>> unrecorded) {
+            return new ClusterIncidents(cluster.clusterId(), AnswersDocument.CoverageAnswer.of(cluster.coverage()),
+                cluster.assumedMinIsr(), entries(cluster),
+                unrecorded.map(faults -> faults.stream().map(UnrecordedFault::of).toList()));
+        }
+    }
+
+    /** A fault that is in no incident, because the metadata log has no record of it. */
+    public record UnrecordedFault(String causeKind, List<Integer> causeNodes, Optional<String> began, boolean lasts,
+        String summary) {
+        static UnrecordedFault of(Unrecorded fault) {
+            return new UnrecordedFault(fault.blame().kind().name(), fault.blame().nodes(), Times.iso(fault.time()), fault.lasts(),
+                fault.clause());
+        }
     }
 
     /**
@@ -56,10 +73,8 @@ public record IncidentsDocument(int schemaVersion, List<ClusterIncidents> cluste
     public record EarlierChange(Optional<String> timestamp, long offset, String change) {
     }
 
-    public static IncidentsDocument of(List<ChosenIncidents> clusters) {
-        return new IncidentsDocument(Documents.SCHEMA_VERSION, clusters.stream().map(cluster ->
-            new ClusterIncidents(cluster.clusterId(),
-            AnswersDocument.CoverageAnswer.of(cluster.coverage()), cluster.assumedMinIsr(), entries(cluster))).toList());
+    public static IncidentsDocument of(List<ClusterIncidents> clusters) {
+        return new IncidentsDocument(Documents.SCHEMA_VERSION, clusters);
     }
 
     static List<IncidentEntry> entries(ChosenIncidents cluster) {

@@ -37,7 +37,7 @@ public record ClusterEnd(List<NodeEnd> nodes, Optional<Term> term, boolean mayHa
         Nodes nodes = Nodes.of(analysis);
         Histories histories = Histories.of(analysis);
         int lastEpoch = analysis.last().epoch();
-        Optional<Term> term = histories.absences().terms().stream().filter(one -> one.epoch() == lastEpoch).findFirst();
+        Optional<Term> term = analysis.absences().terms().stream().filter(one -> one.epoch() == lastEpoch).findFirst();
         Map<Integer, QuorumState> states = QuorumSigns.states(analysis);
         Optional<Integer> leader = term.map(Term::leader).or(() -> states.values().stream()
             .filter(state -> state.leaderEpoch() == lastEpoch).flatMap(state -> state.leaderId().stream().boxed()).findFirst());

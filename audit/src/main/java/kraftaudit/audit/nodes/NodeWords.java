@@ -36,9 +36,10 @@ public final class NodeWords {
     }
 
     private static String up(NodeEnd node, String leadsSince, boolean quorumWorks) {
+        String online = node.vote() == NodeEnd.Vote.NONE ? "online" : "broker online";
         String broker = switch (node.broker()) {
             // Without a leader, nobody would have fenced it.
-            case ONLINE -> quorumWorks ? "serving clients" : "last recorded as serving clients";
+            case ONLINE -> quorumWorks ? online : online + " when the quorum last had a leader";
             case STARTING -> REGISTERED;
             case SHUTTING_DOWN -> "shutting down";
             case SHUT_DOWN, FENCED -> "running, but fenced as a broker";

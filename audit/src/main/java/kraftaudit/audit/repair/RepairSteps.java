@@ -104,7 +104,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
 
     private String saved() {
         String words = " the messages that Kafka would discard on startup. The file offsets.csv lists them. To resend them "
-            + "later, read them with kafka-dump-log.sh --print-data-log.";
+            + "later, read them with `kafka-dump-log.sh --print-data-log`.";
         return repair.rescues().stream().noneMatch(Step.Cut.class::isInstance) ? words
             : words + " A replica that has a gap in its offsets is truncated there, and later catches up from its leader.";
     }

@@ -10,7 +10,6 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
-import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Tale;
 import kraftaudit.audit.nodes.Nodes;
@@ -27,7 +26,7 @@ final class ChangedAddresses {
     }
 
     static void check(ClusterInput input, Verdict verdict) {
-        for (WrongAddress wrong : Histories.of(input.analysis()).absences().wrongAddresses()) {
+        for (WrongAddress wrong : input.analysis().absences().wrongAddresses()) {
             boolean lasts = wrong.corrected().isEmpty();
             List<Integer> ids = List.of(wrong.node());
             Tale story = Stories.of(wrong, Nodes.of(input.analysis()).name(ids));

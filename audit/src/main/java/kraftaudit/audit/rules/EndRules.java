@@ -91,7 +91,7 @@ final class EndRules {
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, EndRules.class, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
                 .affecting(throttled.partitions()).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of()))
-                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat kafka-reassign-partitions.sh --execute with "
+                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat `kafka-reassign-partitions.sh --execute` with "
                     + "--additional and a higher --throttle."))));
     }
 
@@ -109,6 +109,11 @@ final class EndRules {
             if (isLeftDown(analysis, node)) {
                 verdict.examined();
                 reportLeftDown(Nodes.of(analysis), node, verdict);
+                continue;
+            }
+            if (isDownUnnoticed(analysis, node, end)) {
+                verdict.examined();
+                reportUnnoticed(analysis, id, verdict);
                 continue;
             }
             if (input.textLogs().nodes().size() < 2) {
@@ -146,6 +151,27 @@ final class EndRules {
         boolean cannotStart = NextStart.of(analysis).problems().stream()
             .anyMatch(problem -> problem.node() == node.id() && problem.effect() == Problem.Effect.REFUSES);
         return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
+    }
+
+    /** Whether its process is gone while the quorum works, and neither a record nor a line shows that yet. */
+    private static boolean isDownUnnoticed(Analysis analysis, NodeHistory node, NodeEnd end) {
+        boolean countsAsUp = end.broker() == Broker.Phase.ONLINE
+            || end.broker() == Broker.Phase.UNREGISTERED && end.vote() != NodeEnd.Vote.NONE;
+        boolean isTold = node.last().isPresent() || node.disk().isShown() || !new AwayAtEnd(analysis).incidents(node.id()).isEmpty()
+            || LoggedTrouble.explainedNodes(analysis).contains(node.id());
+        return end.state() == NodeEnd.State.DOWN && countsAsUp && !isTold && Histories.of(analysis).isAnySeenRunning()
+            && !QuorumEnd.of(analysis).isLeaderless() && !Nodes.of(analysis).quorum().hasNoLeader();
+    }
+
+    private static void reportUnnoticed(Analysis analysis, int id, Verdict verdict) {
+        List<Integer> ids = List.of(id);
+        String found = Nodes.of(analysis).name(ids) + " is down while other nodes are running";
+        verdict.broken(Severity.NOTE, Where.nowhere(), "", "", found, List.of(
+            Assessment.of(Urgency.AT_RISK, RootCause.own(EndRules.class, CauseKind.NOT_SHOWN), IncidentWords.sentence(found))
+                .about(ids).blaming(new Blame(CauseKind.NOT_SHOWN, ids))
+                .because("Its process was gone when it was copied, and the files do not show why.")
+                .needs(Action.of(Action.Type.CHECK, ids, "Unless you stopped Kafka yourself, read the end of server.log and the "
+                    + "system logs to learn why it stopped.")).needs(Action.start(ids))));
     }
 
     /** A broker that was unregistered is meant to stay down. */
@@ -189,8 +215,10 @@ final class EndRules {
         Action start = node.liveness().isKnownDown() ? Action.start(ids) : AbsenceSteps.askWhetherRunning(ids);
         List<Action> next = absence.isUnheard() ? AbsenceSteps.whileAway(absence)
             : List.of(start, AbsenceSteps.afterwards(absence));
+        Absence fault = Histories.of(analysis).chronicle().lasting(node.id()).orElse(absence);
+        List<RootCause> roots = List.of(RootCause.own(EndRules.class, absence.cause()), new RootCause.OfFault(fault));
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
-            Assessment.of(Urgency.DOWN, RootCause.own(EndRules.class, absence.cause()), IncidentWords.sentence(found)).about(ids)
+            Assessment.of(Urgency.DOWN, roots, IncidentWords.sentence(found)).about(ids)
                 .joining(Histories.of(analysis).stormsOf(absence).stream().map(RootCause::of).toList()).blaming(node.blame())
                 .at(absence.from()).because(AbsenceWords.evidence(absence, nodes::name).stream().toList()).needs(next)));
     }

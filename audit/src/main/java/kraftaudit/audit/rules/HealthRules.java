@@ -18,7 +18,6 @@ import kraftaudit.audit.Where;
 import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
-import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.words.CoverageWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.replay.CaptureHistory;
@@ -116,7 +115,7 @@ final class HealthRules {
         if (input.textLogs().nodes().isEmpty()) {
             return;
         }
-        verdict.examined(Histories.of(input.analysis()).absences().terms().size());
+        verdict.examined(input.analysis().absences().terms().size());
         RepeatedTrouble.report(input.analysis(), fault -> fault.lostTerm().isPresent(), verdict);
     }
 

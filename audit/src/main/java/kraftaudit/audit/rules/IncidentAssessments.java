@@ -111,7 +111,7 @@ final class IncidentAssessments {
         return Histories.of(analysis).chronicle().faults().stream()
             .filter(fault -> fault.node() == own.get(0).culprit() && fault.covers(own.get(0).from())).limit(1)
             .map(fault -> analysis.unplanned().stream().filter(other -> other.absences().contains(fault)).map(RootCause::of)
-                .findFirst().orElseGet(() -> RootCause.own(RepeatedTrouble.class, fault))).toList();
+                .findFirst().orElseGet(() -> new RootCause.OfFault(fault))).toList();
     }
 
     /** A combined node whose copy is old is missed twice, at different times. */
@@ -311,7 +311,7 @@ final class IncidentAssessments {
                 + "of replicas."));
         }
         if (incident.type() == Incident.Type.STUCK_REASSIGNMENT && needed.isEmpty()) {
-            actions.add(Action.of(Type.ADMINISTER, "See what is still moving with kafka-reassign-partitions.sh --list, and "
+            actions.add(Action.of(Type.ADMINISTER, "See what is still moving with `kafka-reassign-partitions.sh --list`, and "
                 + "raise the replication throttle if one is set."));
         }
         add(actions, Type.ADMINISTER, nodes(incident.of(Episode.Type.VOTER_ENDS_EARLY)),
@@ -322,7 +322,7 @@ final class IncidentAssessments {
 
     /** The brokers that are out of sync at the end, unless the address of their leader explains that. */
     private Stream<Integer> laggards() {
-        Predicate<Episode> unexplained = episode -> Histories.of(analysis).absences().wrongAddresses().stream()
+        Predicate<Episode> unexplained = episode -> analysis.absences().wrongAddresses().stream()
             .noneMatch(wrong -> wrong.blocks(episode.state().leader()));
         Stream<Integer> dropped = lasting(Episode.Type.BELOW_MIN_ISR).stream().filter(unexplained).map(Episode::trigger)
             .filter(cause -> cause.type() == Cause.Type.ISR_SHRANK).map(Cause::node);

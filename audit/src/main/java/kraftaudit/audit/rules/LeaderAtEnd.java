@@ -134,7 +134,8 @@ final class LeaderAtEnd {
         String what = causes.isEmpty() ? nodes.name(quorum.silent()) + " fell silent"
             : English.and(AbsenceWords.clauses(causes, nodes::name));
         Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + " at "
-            + TimeWords.second(time) + ".").about(quorum.silent()).at(time).needs(next);
+            + TimeWords.second(time) + ".").about(Stream.concat(quorum.silent().stream(), quorum.down().stream()).toList())
+            .at(time).needs(next).needs(afterKills(Histories.of(analysis), quorum.down()));
         List<String> evidence = causes.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();
         deserted = deserted.inShort(evidence.isEmpty() ? List.of("The files do not show the cause.") : evidence);

@@ -66,8 +66,8 @@ final class RepeatedTrouble {
             }
         }
         for (Absence fault : unrecorded(analysis)) {
-            alike.computeIfAbsent(Pattern.of(List.of(fault), Histories.of(analysis).absences().reach(fault)),
-                key -> new ArrayList<>()).add(new Occasion(RootCause.own(RepeatedTrouble.class, fault), List.of(fault)));
+            alike.computeIfAbsent(Pattern.of(List.of(fault), analysis.absences().reach(fault)),
+                key -> new ArrayList<>()).add(new Occasion(new RootCause.OfFault(fault), List.of(fault)));
         }
         alike.forEach((pattern, occasions) -> {
             boolean isOneIncident = occasions.size() == 1 && occasions.get(0).root() instanceof RootCause.OfIncident;
@@ -92,8 +92,7 @@ final class RepeatedTrouble {
     /** Reports some of the faults that are in no incident. */
     static void report(Analysis analysis, Predicate<Absence> wanted, Verdict verdict) {
         Map<Assessment, List<Absence>> alike = unrecorded(analysis).stream().filter(wanted).collect(Collectors.groupingBy(
-            fault -> of(analysis, RootCause.own(RepeatedTrouble.class, fault))
-            .orElseThrow(), LinkedHashMap::new, Collectors.toList()));
+            fault -> of(analysis, new RootCause.OfFault(fault)).orElseThrow(), LinkedHashMap::new, Collectors.toList()));
         alike.forEach((assessment, faults) -> {
             Where first = new Where("", OptionalLong.empty(), OptionalInt.empty(), OptionalLong.of(faults.get(0).from()),
                 Optional.empty(), false);

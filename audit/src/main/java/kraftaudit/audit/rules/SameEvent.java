@@ -58,9 +58,9 @@ final class SameEvent {
         QuorumAtEnd quorum = nodes.quorum();
         Set<Integer> away = new HashSet<>(quorum.electionsFail() || quorum.isDeserted() ? quorum.voters() : quorum.down());
         nodes.all().stream().filter(id -> histories.node(id).isAway() || nodes.liveness(id).isKnownDown()).forEach(away::add);
-        histories.absences().wrongAddresses().stream().filter(wrong -> wrong.corrected().isEmpty())
+        input.analysis().absences().wrongAddresses().stream().filter(wrong -> wrong.corrected().isEmpty())
             .forEach(wrong -> away.add(wrong.node()));
-        histories.chronicle().unrecorded().stream().filter(fault -> histories.absences().reach(fault) == Reachability.BROKEN)
+        histories.chronicle().unrecorded().stream().filter(fault -> input.analysis().absences().reach(fault) == Reachability.BROKEN)
             .forEach(fault -> away.add(fault.node()));
         troubles.stream().filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN).map(LogTrouble::node)
             .filter(log -> !LogTrouble.isOutdated(input.cluster(), log)).flatMapToInt(log -> log.nodeId().stream())

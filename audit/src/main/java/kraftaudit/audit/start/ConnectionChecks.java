@@ -225,11 +225,11 @@ final class ConnectionChecks {
             .reduce((earlier, later) -> later);
         Optional<String> removed = removal.map(change -> "the credential of the user named " + change.entity().name()
             + " was removed at " + TimeWords.second(change.at().timestamp()) + " (metadata offset " + change.at().offset() + ")");
-        String create = "Create " + whom + " with kafka-configs.sh --alter --add-config " + mechanisms.get(0)
-            + "=[password=...]. For that, connect to a listener that needs no SCRAM login, or add such a listener temporarily."
+        String create = "Create " + whom + " with `kafka-configs.sh --alter --add-config " + mechanisms.get(0)
+            + "=[password=...]`. For that, connect to a listener that needs no SCRAM login, or add such a listener temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
         if (Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, FIRST_WITH_SCRAM) < FIRST_WITH_SCRAM) {
-            create = "Raise metadata.version to 3.5-IV2 or above with kafka-features.sh upgrade, because lower ones cannot store "
+            create = "Raise metadata.version to 3.5-IV2 or above with `kafka-features.sh upgrade`, because lower ones cannot store "
                 + "SCRAM credentials. " + create;
         }
         List<String> later = removed.stream().map(IncidentWords::sentence)

@@ -64,7 +64,7 @@ final class MembershipChecks {
         boolean works = quorum.worksWithout(brokers);
         String what = Names.nodes("node", brokers) + Names.verb(brokers.size(), "is a voter", "are voters")
             + ", but process.roles lacks controller there" + (works ? "" : ", so the others cannot elect a leader");
-        String retire = "first take it out with kafka-metadata-quorum.sh remove-controller";
+        String retire = "first take it out with `kafka-metadata-quorum.sh remove-controller`";
         if (QuorumSigns.isStatic(analysis.cluster())) {
             retire = "the quorum has to be dynamic, because Kafka's tools cannot remove a static voter";
         }

@@ -60,7 +60,7 @@ final class OffsetWords {
         }
         if (partitions.stream().anyMatch(name -> name.matches("__transaction_state-[0-9]+"))) {
             sentences.add("A loss in __transaction_state can abort a committed transaction, or leave one hanging. "
-                + "kafka-transactions.sh find-hanging shows those.");
+                + "`kafka-transactions.sh find-hanging` shows those.");
         }
         return sentences;
     }

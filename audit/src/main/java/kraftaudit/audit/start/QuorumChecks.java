@@ -81,8 +81,8 @@ final class QuorumChecks {
         return Optional.of(Problem.ofNodes("N02", Effect.BROKEN, WorkChecks.ids(controllers), "no leader can be elected, because "
             + "no copied controller was formatted with voters, and " + VOTERS + " is not set", Action.of(Type.REPAIR_FILES,
                 "If this is a new cluster, move the log directories of one controller aside, and format it again with "
-                    + "kafka-storage.sh format --standalone and the same cluster id. Add the others with "
-                    + "kafka-metadata-quorum.sh add-controller once it runs.")));
+                    + "`kafka-storage.sh format --standalone` and the same cluster id. Add the others with "
+                    + "`kafka-metadata-quorum.sh add-controller` once it runs.")));
     }
 
     /** Whether all voters are here, and have never run since they were formatted. */

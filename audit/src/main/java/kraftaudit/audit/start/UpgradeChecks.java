@@ -128,7 +128,7 @@ public final class UpgradeChecks {
                 + "records."));
         } else if (level > 0 && level < MetadataVersions.LEAST_READ && Behaviour.DROPS_OLD_LEVELS.isIn(release)) {
             blocks(now, Action.of(Type.FOLLOW_UP,
-                "Move to Kafka 3.9 first, and raise it there with kafka-features.sh upgrade --metadata 3.9."));
+                "Move to Kafka 3.9 first, and raise it there with `kafka-features.sh upgrade --metadata 3.9`."));
         }
         if (target() >= analysis.profile().firstLevel()) {
             ofClusterId(analysis.cluster()).forEach(obstacle -> blocks("KIP-1262 needs one cluster id, but " + obstacle,

@@ -15,6 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import kraftaudit.audit.Pipe;
+import kraftaudit.audit.logs.trouble.LogTrouble;
+import kraftaudit.reader.capture.Capture;
+import kraftaudit.reader.capture.CaptureFinder;
 import kraftaudit.written.Batches;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +84,31 @@ class OddTextLogsTest {
             """);
         assertTrue(ran.flat().contains("failed to start: a log directory has no readable meta.properties"), ran.out());
         assertTrue(ran.flat().contains("2 of them were not understood"), ran.out());
+    }
+
+    private List<LogTrouble.Kind> troubleIn(String log) throws Exception {
+        Files.writeString(folder.resolve("server.log"), log);
+        Capture files = CaptureFinder.findWithTextLogs(List.of(CaptureFinder.Given.inPlace(folder)));
+        return LogTrouble.of(Pipe.load(files, Pipe.Settings.defaults(), Pipe.Progress.NONE).textLogs()).stream()
+            .map(LogTrouble::kind).toList();
+    }
+
+    @Test
+    void anUndatedStackTraceOnTheConsoleIsNoProcess() throws Exception {
+        Files.writeString(folder.resolve("kafkaServer.out"), """
+            java.io.FileNotFoundException: /tmp/libsnappyjava.so (Not a directory)
+            \tat java.base/java.io.FileOutputStream.open0(Native Method)
+            \tat kafka.log.UnifiedLog.append(UnifiedLog.scala:805)
+            """);
+        assertFalse(troubleIn(running("02:00:00", 2) + idle("02:01:00", 2)).contains(LogTrouble.Kind.VANISHED));
+    }
+
+    @Test
+    void aClockThatWasSetBackDoesNotEndTheNewerProcess() throws Exception {
+        String stop = at("05:10:00", "INFO Terminating process due to signal SIGTERM (org.apache.kafka.A)")
+            + at("05:10:01", "INFO App info kafka.server for 2 unregistered (org.apache.kafka.common.utils.AppInfoParser)");
+        assertEquals(List.of(), troubleIn(running("05:00:00", 2) + stop + running("02:00:00", 2) + idle("02:01:00", 2)));
+        assertEquals(List.of(LogTrouble.Kind.VANISHED), troubleIn(running("02:00:00", 2) + running("05:00:00", 2) + stop));
     }
 
     @Test

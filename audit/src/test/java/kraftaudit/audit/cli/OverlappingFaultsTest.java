@@ -44,6 +44,17 @@ class OverlappingFaultsTest {
         }
     }
 
+    /** Node 1 was frozen at 20:22:51, when the quorum had already lost node 3. */
+    @Test
+    void theJsonOfIncidentsHasTheFaultThatLeftNoRecord() throws Exception {
+        JsonNode faults = Ran.run("incidents", "--format", "json", input("killed-and-frozen")).json()
+            .at("/clusters/0/unrecorded");
+
+        assertEquals(List.of("FROZEN [1] 2026-12-28T20:22:51 true"), faults.valueStream()
+            .map(fault -> fault.get("causeKind").asText() + " " + fault.get("causeNodes") + " "
+                + fault.get("began").asText().split("\\.")[0] + " " + fault.get("lasts")).toList());
+    }
+
     /** The last record that the node fetched is from 20:25:32Z, a moment before it went away. */
     @Test
     void aKillHasOneTimeInAllDiagnoses() {

@@ -45,6 +45,12 @@ class PlannerTest {
     }
 
     @Test
+    void aNodeThatRestartsForOneReasonDoesNotRestartAgain() {
+        Action forDirectory = Action.of(Type.RESTART, List.of(2), "Use the disk.").about(Purpose.Simple.FAILED_DIRECTORY);
+        assertEquals(List.of(List.of(1), List.of(2)), nodesOf(Type.RESTART, Action.restart(List.of(1, 2)), forDirectory));
+    }
+
+    @Test
     void followUpThatRestartsNodesIsAStartLikeAnyOther() {
         Action unnamed = Action.of(Type.FOLLOW_UP, "Restart them.").about(Purpose.Simple.MIGRATION);
         Action restart = unnamed.on(List.of(2));

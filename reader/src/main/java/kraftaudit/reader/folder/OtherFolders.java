@@ -2,7 +2,7 @@ package kraftaudit.reader.folder;
 
 import kraftaudit.reader.capture.FileNames;
 
-/** The folders in a log directory that belong to no partition, and are no fault. */
+/** The folders that a healthy log directory can contain besides those of its partitions. */
 public final class OtherFolders {
     /** The only folder with which a broker starts, although it is not named like a partition's. */
     public static final String INDEX_CACHE = "remote-log-index-cache";

@@ -71,7 +71,13 @@ public final class Incidents {
     /** The same, with what the text logs of the cluster's nodes say about them. */
     public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
                                     TextLogs logs) {
-        Absences absences = Absences.of(history, logs);
+        return of(history, health, quorum, changes, end, Absences.of(history, logs));
+    }
+
+    /** The same, for a caller that has already examined the text logs. */
+    @SuppressWarnings("exports")
+    public static List<Incident> of(CaptureHistory history, Health health, List<Episode> quorum, List<Change> changes, Origin end,
+                                    Absences absences) {
         Notices notices = new Notices(absences, new Pauses(history), health, quorum);
         Incidents incidents = new Incidents(end, new IncidentFacts(history, changes, end, notices),
             new Intent(history, quorum, absences.terms(), notices), notices);
@@ -132,7 +138,8 @@ public final class Incidents {
         EpisodeGroup shutdown = new EpisodeGroup(end);
         EpisodeGroup rest = new EpisodeGroup(end);
         for (EpisodeGroup member : members) {
-            boolean failed = intent.endedWithoutShutdown(member.down());
+            boolean failed = intent.isStillGone(member.down())
+                || notices.absence(member.down()).filter(Absence::endedWithoutShutdown).isPresent();
             member.episodes().forEach(episode -> (excused.test(episode) && !failed ? shutdown : rest).add(episode));
         }
         if (shutdown.down() != null) {

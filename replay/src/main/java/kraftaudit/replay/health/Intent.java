@@ -10,7 +10,6 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.event.Event;
 import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.cluster.Ending;
 import kraftaudit.replay.nodes.Absence;
 import kraftaudit.replay.nodes.CauseKind;
 import kraftaudit.replay.nodes.Term;
@@ -80,12 +79,6 @@ final class Intent {
     /** The fencing of a broker that leads nothing looks like a shutdown, even if the broker was killed, froze or was cut off. */
     boolean isStillGone(Episode down) {
         return down.lasts() && (notices.absence(down).filter(Absence::isSilent).isPresent() || notices.lacksShutdown(down));
-    }
-
-    /** Whether the text log of a broker shows that its process ended without a shutdown, whatever its fencing looks like. */
-    boolean endedWithoutShutdown(Episode down) {
-        return notices.absence(down).flatMap(Absence::ending).filter(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure())
-            .isPresent();
     }
 
     /** A restart may have been wanted, but a halt or a start that fails or is cut off never is. */

@@ -184,9 +184,13 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** When a frozen process went on, if a line or a record shows that. */
     OptionalLong woke() {
-        Optional<Long> resigned = reported.filter(event -> event.is(Stalls.LOST_LEAD)).map(event -> event.first().millis());
-        return resigned.or(() -> standstill().map(still -> still.from() + still.millis())).stream().mapToLong(time -> time)
+        return resigned().or(() -> standstill().map(still -> still.from() + still.millis())).stream().mapToLong(time -> time)
             .findFirst();
+    }
+
+    /** A frozen leader resigns as soon as it wakes. */
+    private Optional<Long> resigned() {
+        return reported.filter(event -> event.is(Stalls.LOST_LEAD)).map(event -> event.first().millis());
     }
 
     boolean wasFrozenAt(long time) {
@@ -268,9 +272,8 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** For how many milliseconds it stood still; empty unless both ends of that time are known. */
     public OptionalLong frozenFor() {
-        Optional<LogEvent> awake = reported.filter(event -> event.is(Stalls.LOST_LEAD));
-        if (awake.isPresent()) {
-            return OptionalLong.of(awake.get().first().millis() - from());
+        if (resigned().isPresent()) {
+            return OptionalLong.of(resigned().get() - from());
         }
         return standstill().stream().mapToLong(Standstill::millis).findFirst();
     }
@@ -282,7 +285,11 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
 
     /** Whether something shows that it was not part of planned work. */
     public boolean isAbrupt() {
-        return hasOtherDisk() || isKilledInShutdown()
-            || ending.map(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure()).orElse(lostTerm.isPresent());
+        return hasOtherDisk() || isKilledInShutdown() || endedWithoutShutdown() || ending.isEmpty() && lostTerm.isPresent();
+    }
+
+    /** Whether its text log shows that, whatever its fencing looks like. */
+    public boolean endedWithoutShutdown() {
+        return ending.filter(end -> end.kind() == Ending.Kind.VANISHED || end.isFailure()).isPresent();
     }
 }

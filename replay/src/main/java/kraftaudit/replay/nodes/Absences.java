@@ -190,11 +190,10 @@ public final class Absences {
 
     /** Without a successor, only the notes of {@code collect} show that the log was not copied before the leader resigned. */
     private Optional<Absence> lastLostLead() {
-        Optional<Term> paced = terms.at(Long.MAX_VALUE).filter(Term::paced);
-        if (paced.isEmpty()) {
+        if (!terms.isPaced()) {
             return Optional.empty();
         }
-        Term last = paced.get();
+        Term last = terms.at(Long.MAX_VALUE).orElseThrow();
         long copied = Optional.ofNullable(sightings.get(last.leader())).map(Sighting::noted).orElse(-1L);
         return logs.ofNode(last.leader()).stream().flatMap(log -> Stalls.lateResignation(last, log).stream())
             .filter(resigned -> resigned.first().utc().orElse(copied) < copied).findFirst()

@@ -44,7 +44,7 @@ public record QuorumAtEnd(List<Integer> voters, List<Integer> down, List<Integer
      *
      * @param stoppedFollowing whether its log ends long before the others, and not because it was copied early
      * @param hasNoLog         whether its log directories are here, without the metadata log that the quorum has written
-     * @param isGone           whether its history shows that it was killed or froze, whatever its log directories show
+     * @param isGone           whether its history shows that it has failed, whatever its log directories show
      */
     public record Voter(int id, Liveness liveness, boolean stoppedFollowing, boolean hasNoLog, boolean isGone) {
         /** Ending with a crash is a reason for caution, but no sign of its own. */

@@ -27,7 +27,7 @@ record Terms(List<Term> all) {
             .orElse(Long.MAX_VALUE);
     }
 
-    /** The time of the last record; 0 if there is no term. */
+    /** When the last leader wrote its last record, or 0 if there has been no leader. */
     long end() {
         return all.isEmpty() ? 0 : all.get(all.size() - 1).last();
     }

@@ -107,7 +107,7 @@ public record LogTrouble(Kind kind, NodeLog node, List<Ending> endings, List<Log
         }
     }
 
-    /** From the text logs alone. */
+    /** Returns the trouble that the text logs show without the help of a metadata log. */
     public static List<LogTrouble> of(TextLogs logs) {
         return Troubles.of(logs, List.of());
     }

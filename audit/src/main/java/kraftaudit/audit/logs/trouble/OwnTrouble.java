@@ -61,7 +61,7 @@ final class OwnTrouble {
             .endedBy(remedies.of(node, same.get(same.size() - 1)))));
         found.addAll(recent);
         Optional<CutStarts> cutStarts = CutStarts.of(node);
-        // A stack trace on the console has no time, and is no process of its own.
+        // A stack trace on the console has no timestamp. It must not count as a process that vanished.
         List<Ending> vanished = node.processes().stream().filter(process -> process.startSeen() || process.first().isKnown())
             .flatMap(process -> process.ending().stream())
             .filter(ending -> ending.kind() == Ending.Kind.VANISHED && !isPartOfLasting(ending, cutStarts, faults)).toList();

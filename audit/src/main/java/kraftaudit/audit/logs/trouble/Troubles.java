@@ -44,8 +44,8 @@ public record Troubles(List<LogTrouble> all) {
             Optional<Analysis> cluster = clusters.stream().filter(one -> one.textLogs().nodes().contains(node)).findFirst();
             List<Absence> faults = cluster.map(one -> faultsIn(node, one)).orElse(List.of());
             List<LogTrouble> logged = OwnTrouble.of(node, cluster.map(one -> Histories.of(one).remedies()).orElse(alone), faults)
-                .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, Histories.of(one))).isEmpty())
-                .map(trouble -> cluster.map(one -> explained(trouble, Histories.of(one))).orElse(trouble))
+                .stream().filter(trouble -> cluster.filter(one -> isDisproved(trouble, one)).isEmpty())
+                .map(trouble -> cluster.map(one -> explained(trouble, one)).orElse(trouble))
                 .flatMap(trouble -> goesOnElsewhere(node, logs) ? trouble.asPast().stream() : Stream.of(trouble)).toList();
             all.addAll(logged);
             unstated(node, logged, faults, logs).stream()
@@ -65,21 +65,22 @@ public record Troubles(List<LogTrouble> all) {
     }
 
     /** The text log of an idle broker can end with failed heartbeats. Had they gone on, the controller would have fenced it. */
-    private static boolean isDisproved(LogTrouble trouble, Histories histories) {
+    private static boolean isDisproved(LogTrouble trouble, Analysis cluster) {
         if (trouble.kind() != Kind.ONGOING || trouble.node().nodeId().isEmpty() || trouble.node().last().utc().isEmpty()) {
             return false;
         }
         LogEvent last = trouble.events().get(trouble.events().size() - 1);
-        return last.is("HEARTBEAT_FAILED") && histories.absences().wouldHaveFenced(last.last().millis())
-            && !histories.node(trouble.node().nodeId().getAsInt()).isAway();
+        return last.is("HEARTBEAT_FAILED") && cluster.absences().wouldHaveFenced(last.last().millis())
+            && !Histories.of(cluster).node(trouble.node().nodeId().getAsInt()).isAway();
     }
 
     /** Heartbeats that keep failing while no node is away are explained as they would be if the broker had been fenced. */
-    private static LogTrouble explained(LogTrouble trouble, Histories histories) {
+    private static LogTrouble explained(LogTrouble trouble, Analysis cluster) {
         if (trouble.events().isEmpty() || trouble.node().nodeId().isEmpty() || !trouble.lasts()) {
             return trouble;
         }
-        Absences absences = histories.absences();
+        Absences absences = cluster.absences();
+        Histories histories = Histories.of(cluster);
         LogEvent last = trouble.events().get(trouble.events().size() - 1);
         int node = trouble.node().nodeId().getAsInt();
         if (last.is("HEARTBEAT_FAILED") && histories.chronicle().faults().stream().noneMatch(Absence::lasts)
