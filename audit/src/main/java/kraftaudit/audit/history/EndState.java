@@ -20,6 +20,7 @@ import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.PartitionState;
+import kraftaudit.replay.state.Value;
 
 /**
  * What the metadata says about the replicas and the stored settings at the end. An all-clear needs all of it to be sound.
@@ -52,17 +53,13 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
         SortedMap<Integer, List<String>> orphans = new TreeMap<>();
         int outOfSync = 0;
         Map<String, Long> rates = new LinkedHashMap<>();
-        for (Entity topic : end.entities(Kind.TOPIC).toList()) {
-            for (Entity partition : end.partitions(topic)) {
-                PartitionState state = end.certain(partition);
-                if (state.replicaCount() > 0) {
-                    state.replicas().stream().filter(id -> !brokers.contains(id))
-                        .forEach(id -> orphans.computeIfAbsent(id, key -> new ArrayList<>()).add(partition.name()));
-                    outOfSync += state.isrCount() >= 0 && state.isrCount() < state.replicaCount() ? 1 : 0;
-                    if (state.isMoving()) {
-                        rate(end, topic, state).ifPresent(rate -> rates.put(partition.name(), rate));
-                    }
-                }
+        for (Entity partition : end.entities(Kind.PARTITION, one -> !isSettled(end.certain(one), brokers)).toList()) {
+            PartitionState state = end.certain(partition);
+            state.replicas().stream().filter(id -> !brokers.contains(id))
+                .forEach(id -> orphans.computeIfAbsent(id, key -> new ArrayList<>()).add(partition.name()));
+            outOfSync += state.isrCount() >= 0 && state.isrCount() < state.replicaCount() ? 1 : 0;
+            if (state.isMoving()) {
+                rate(end, partition.topic(), state).ifPresent(rate -> rates.put(partition.name(), rate));
             }
         }
         // Brokers that still run with ZooKeeper need not be registered, and a recovery lets them register again.
@@ -72,6 +69,20 @@ public record EndState(Optional<SortedMap<Integer, List<String>>> orphans, int o
             .sorted().toList();
         return new EndState(Optional.of(orphans).filter(any -> knowsBrokers), outOfSync, unchecked,
             new Throttled(List.copyOf(rates.keySet()), rates.values().stream().reduce(LOWEST_RATE, Math::min)));
+    }
+
+    /** Whether there is nothing to say about a partition: its replicas are unknown, or all in sync on registered brokers. */
+    private static boolean isSettled(PartitionState state, Set<Integer> brokers) {
+        if (state.replicaCount() <= 0) {
+            return true;
+        }
+        Value.Ids replicas = state.replicas();
+        for (int i = 0; i < replicas.count(); i++) {
+            if (!brokers.contains(replicas.get(i))) {
+                return false;
+            }
+        }
+        return state.isrCount() == state.replicaCount() && !state.isMoving();
     }
 
     /** The rate at which a new replica may fetch, if that is too low to get anywhere. */

@@ -95,8 +95,15 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
 
     /** The partitions in which Kafka never elects a leader again by itself. */
     public static List<Entity> stuck(Analysis analysis) {
-        return analysis.end().stream().flatMap(end -> end.entities(Kind.PARTITION))
-            .filter(partition -> isStuck(analysis.replicas(), partition)).toList();
+        return analysis.derived(Stuck.class, Stuck::of).partitions();
+    }
+
+    private record Stuck(List<Entity> partitions) {
+        static Stuck of(Analysis analysis) {
+            Replicas replicas = analysis.replicas();
+            return new Stuck(analysis.end().stream()
+                .flatMap(end -> end.entities(Kind.PARTITION, partition -> isStuck(replicas, partition))).toList());
+        }
     }
 
     private static boolean isStuck(Replicas replicas, Entity partition) {

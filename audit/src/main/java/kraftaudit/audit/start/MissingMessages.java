@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -45,6 +46,7 @@ final class MissingMessages {
 
     private final Analysis analysis;
     private final RestartModel model;
+    private final Set<Integer> running;
     private final Map<String, Offsets> committed = new LinkedHashMap<>();
     private final Map<String, Offsets> ifCrashed = new LinkedHashMap<>();
     private final Map<String, Offsets> inGaps = new LinkedHashMap<>();
@@ -56,6 +58,7 @@ final class MissingMessages {
     private MissingMessages(Analysis analysis) {
         this.analysis = analysis;
         model = Nodes.model(analysis);
+        running = model.cluster().running();
     }
 
     private static MissingMessages examined(Analysis analysis) {
@@ -127,7 +130,7 @@ final class MissingMessages {
             skipped.put(partition.name(), passed);
         }
         if (partition.replicas().stream().noneMatch(partition::vouches) && !log.folder().isEmpty()
-            && !model.cluster().running().contains(best.broker())) {
+            && !running.contains(best.broker())) {
             Replica folder = model.folder(partition.name(), best.broker(), log.folder());
             folder.disk().filter(disk -> !disk.isClosed()).flatMap(disk -> disk.recovered(folder.folder().orElseThrow()))
                 .flatMap(recovered -> recovered.openTransactions().stream().findFirst())

@@ -1,6 +1,7 @@
 package kraftaudit.replay.state;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -8,13 +9,18 @@ import kraftaudit.reader.batch.Scan;
 
 /**
  * Finds out whether checkpoints hold exactly a state, without building a second one. Every record has to change nothing, and the
- * records have to name every value once, which a sum of hashes shows. Fast path only: if it says no, the two states
- * are compared.
+ * records have to name every value once, which a sum of hashes shows. So two parts of a checkpoint can be read at the same
+ * time. Fast path only: if it says no, the two states are compared.
  */
 final class Agreement {
+    /** More than half: settings and ACLs come late and take longer, and their thread also adds up the state. */
+    private static final double EARLY_SHARE = 0.6;
+
     private final ClusterState state;
     private final Set<String> ignored;
-    private final Matches matches;
+    /** For the two parts. */
+    private final Matches early;
+    private final Matches late;
     /** The sum for the whole state. */
     private long expected;
     /** By serial, what each entity adds to it; null before the first checkpoint. */
@@ -25,7 +31,8 @@ final class Agreement {
     Agreement(ClusterState state, Set<String> ignored) {
         this.state = state;
         this.ignored = ignored;
-        this.matches = new Matches(state, ignored);
+        this.early = new Matches(state, ignored);
+        this.late = new Matches(state, ignored);
         this.edited = state.watch();
     }
 
@@ -33,13 +40,25 @@ final class Agreement {
         return state == other;
     }
 
-    /** The reader must be the same in every call. */
-    boolean holdsFor(Scan checkpoint, EditReader reader) throws IOException {
-        matches.begin(edited);
-        update();
-        reader.match(checkpoint, matches);
+    /** Both readers must be the same in every call. The helper reads on the queue's second thread, if there is one. */
+    boolean holdsFor(Scan checkpoint, EditReader reader, EditReader helper, EditQueue queue) throws IOException {
+        long records = checkpoint.recordCounts().values().stream().mapToLong(Long::longValue).sum();
+        long split = (long) (records * EARLY_SHARE);
+        long earlyBytes = (long) (checkpoint.length() * EARLY_SHARE);
+        early.begin(edited);
+        late.begin(edited);
+        try {
+            queue.alongside(() -> helper.match(checkpoint, 0, split, earlyBytes, early), () -> {
+                update();
+                reader.match(checkpoint, split, Long.MAX_VALUE, checkpoint.length() - earlyBytes, late);
+            });
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
+        }
         edited = state.watch();
-        return matches.sum().equals(OptionalLong.of(expected));
+        OptionalLong first = early.sum();
+        OptionalLong second = late.sum();
+        return first.isPresent() && second.isPresent() && first.getAsLong() + second.getAsLong() == expected;
     }
 
     private void update() {

@@ -42,6 +42,21 @@ final class EditQueue implements Edit.Sink, AutoCloseable {
         group.passTo(sink);
     }
 
+    /** Between {@link #finish} and {@link #begin}, runs two steps at the same time if there is a second thread. */
+    void alongside(Runnable other, Runnable own) {
+        if (second == null) {
+            other.run();
+            own.run();
+        } else {
+            second.execute(other);
+            try {
+                own.run();
+            } finally {
+                second.finish();
+            }
+        }
+    }
+
     /** Call {@link #added} after a change was added here. */
     PlainChanges changes() {
         return group.changes();

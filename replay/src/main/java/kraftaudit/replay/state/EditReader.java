@@ -1,6 +1,7 @@
 package kraftaudit.replay.state;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -37,7 +38,7 @@ final class EditReader {
         this.types = types;
         this.readsPartitions = types.of(Partitions.CHANGE).effect() == RecordTypes.Effect.PARTITION;
         this.decoder = new Decoder(schemas, false);
-        this.room = Math.min(4 * checkpointLength + (1 << 20), Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 12));
+        this.room = Math.min(2 * checkpointLength + (1 << 20), Math.min(1 << 29, Runtime.getRuntime().maxMemory() / 24));
         this.queue = queue;
         forget();
     }
@@ -98,21 +99,30 @@ final class EditReader {
         return state;
     }
 
-    /** Passes on the records of a checkpoint. */
-    void match(Scan checkpoint, Matches matches) throws IOException {
+    /**
+     * Passes on the records at the offsets {@code [from, to)} of a checkpoint.
+     *
+     * @param length about how many bytes they have
+     * @throws UncheckedIOException if the file cannot be read any more
+     */
+    void match(Scan checkpoint, long from, long to, long length, Matches matches) {
         if (known.isFull()) {
             forget();
             matches.forget();
         }
-        known.makeRoom(checkpoint.length() + checkpoint.length() / 16);
+        known.makeRoom(length + length / 16);
         Source unused = new Source(null);
-        Batches in = Batches.open(checkpoint, 0, Long.MAX_VALUE);
-        while (in.nextBatch()) {
-            while (in.nextRecord()) {
-                if (!matches.takes(numberOf(in))) {
-                    record(in, unused, matches);
+        try {
+            Batches in = Batches.open(checkpoint, from, to);
+            while (in.nextBatch()) {
+                while (in.nextRecord()) {
+                    if (!matches.takes(numberOf(in))) {
+                        record(in, unused, matches);
+                    }
                 }
             }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 

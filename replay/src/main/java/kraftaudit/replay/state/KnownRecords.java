@@ -33,6 +33,8 @@ final class KnownRecords {
     /** Numbers plus 1, by hash. */
     private int[] table = new int[2 * starts.length];
     private int count;
+    /** How many are in the table. */
+    private int filed;
     private int last;
 
     /** @param room how many bytes of memory it may fill */
@@ -62,7 +64,7 @@ final class KnownRecords {
         long type = (long) record.key() << 32 | record.version() & 0xffff_ffffL;
         int number = followers[last];
         if (number >= count || !matches(number, type, message)) {
-            number = search(type, message);
+            number = record.key() == Partitions.CREATE ? inPlaceOf(number, type, message) : search(type, message);
             if (number == NONE) {
                 return NONE;
             }
@@ -75,6 +77,20 @@ final class KnownRecords {
     private boolean matches(int number, long type, Cursor message) {
         return types[number] == type
             && Arrays.equals(bytes, starts[number], starts[number + 1], message.bytes(), message.index(), message.endIndex());
+    }
+
+    /**
+     * Partitions keep their order after their topic. So a record of one that does not follow as before is new, and is not looked
+     * for: they are most of a checkpoint.
+     */
+    private int inPlaceOf(int displaced, long type, Cursor message) {
+        if (isFull()) {
+            last = displaced;
+            return NONE;
+        }
+        int number = add(type, message);
+        followers[number] = followers[displaced];
+        return number;
     }
 
     private int search(long type, Cursor message) {
@@ -119,7 +135,7 @@ final class KnownRecords {
     private int file(int number, int place, int hash) {
         hashes[number] = hash;
         table[place] = number + 1;
-        if (2 * count >= table.length) {
+        if (2 * ++filed >= table.length) {
             growTable();
         }
         return number;

@@ -32,6 +32,8 @@ public final class StateFold implements AutoCloseable {
     private final Uncounted uncounted;
     private final EditQueue queue = new EditQueue();
     private final EditReader reader;
+    /** Reads a part of each checkpoint that is compared. */
+    private final EditReader helper;
     private final List<Unreplayable> unreplayable = new ArrayList<>();
 
     private ClusterState state;
@@ -69,6 +71,7 @@ public final class StateFold implements AutoCloseable {
         RecordTypes types = new RecordTypes(profile.apiKey(), partitions);
         long checkpointLength = checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).file().length();
         this.reader = new EditReader(all, types, checkpointLength, queue);
+        this.helper = new EditReader(all, types, checkpointLength, queue);
         this.uncounted = new Uncounted(branch.state().transactions(), held);
         this.position = pieces.isEmpty() ? 0 : pieces.get(0).from();
         this.begun = position == 0 && !pieces.isEmpty();
@@ -154,6 +157,7 @@ public final class StateFold implements AutoCloseable {
     /** Decodes every record. The result must be the same. */
     void readThoroughly() {
         reader.readThoroughly();
+        helper.readThoroughly();
     }
 
     /**
@@ -309,7 +313,7 @@ public final class StateFold implements AutoCloseable {
     boolean agrees(CheckpointFacts checkpoint, Set<String> ignored) throws IOException {
         Agreement check = agreement != null && agreement.isAbout(state) ? agreement : new Agreement(state, ignored);
         agreement = null;
-        if (check.holdsFor(checkpoint.scan().orElseThrow(), reader)) {
+        if (check.holdsFor(checkpoint.scan().orElseThrow(), reader, helper, queue)) {
             agreement = check;
         }
         return agreement != null;
