@@ -91,8 +91,8 @@ final class EndRules {
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(
             Assessment.of(Urgency.AT_RISK, EndRules.class, IncidentWords.sentence(found)).joining(stuck).as(Assessment.Role.CAUSE)
                 .affecting(throttled.partitions()).blaming(new Blame(CauseKind.ADMIN_ACTION, List.of()))
-                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat `kafka-reassign-partitions.sh --execute` with "
-                    + "--additional and a higher --throttle."))));
+                .needs(Action.of(Action.Type.ADMINISTER, "Raise the throttle: repeat `kafka-reassign-partitions.sh --execute` "
+                    + "with --additional and a higher --throttle."))));
     }
 
     static void nodesAnswer(ClusterInput input, Verdict verdict) {
@@ -157,7 +157,8 @@ final class EndRules {
     private static boolean isDownUnnoticed(Analysis analysis, NodeHistory node, NodeEnd end) {
         boolean countsAsUp = end.broker() == Broker.Phase.ONLINE
             || end.broker() == Broker.Phase.UNREGISTERED && end.vote() != NodeEnd.Vote.NONE;
-        boolean isTold = node.last().isPresent() || node.disk().isShown() || !new AwayAtEnd(analysis).incidents(node.id()).isEmpty()
+        boolean inIncident = !new AwayAtEnd(analysis).incidents(node.id()).isEmpty();
+        boolean isTold = inIncident || node.last().isPresent() || node.disk().isShown()
             || LoggedTrouble.explainedNodes(analysis).contains(node.id());
         return end.state() == NodeEnd.State.DOWN && countsAsUp && !isTold && Histories.of(analysis).isAnySeenRunning()
             && !QuorumEnd.of(analysis).isLeaderless() && !Nodes.of(analysis).quorum().hasNoLeader();

@@ -41,6 +41,8 @@ import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** E13: the quorum has a leader at the end of the capture. */
 final class LeaderAtEnd {
+    private static final long TOGETHER_MS = 1_000;
+
     private LeaderAtEnd() {
     }
 
@@ -133,9 +135,11 @@ final class LeaderAtEnd {
         long time = causes.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
         String what = causes.isEmpty() ? nodes.name(quorum.silent()) + " fell silent"
             : English.and(AbsenceWords.clauses(causes, nodes::name));
-        Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + " at "
-            + TimeWords.second(time) + ".").about(Stream.concat(quorum.silent().stream(), quorum.down().stream()).toList())
-            .at(time).needs(next).needs(afterKills(Histories.of(analysis), quorum.down()));
+        String when = (causes.stream().allMatch(cause -> time - cause.from() < TOGETHER_MS) ? " at " : ", the last one at ")
+            + TimeWords.second(time);
+        Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + when + ".")
+            .about(Stream.concat(quorum.silent().stream(), quorum.down().stream()).toList()).at(time).needs(next)
+            .needs(afterKills(Histories.of(analysis), quorum.down()));
         List<String> evidence = causes.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();
         deserted = deserted.inShort(evidence.isEmpty() ? List.of("The files do not show the cause.") : evidence);
@@ -282,7 +286,7 @@ final class LeaderAtEnd {
 
     private static String howTheyWent(List<Absence> alike, Nodes nodes) {
         Absence latest = Collections.max(alike, Comparator.comparingLong(Absence::from));
-        boolean together = alike.stream().allMatch(absence -> latest.from() - absence.from() < 1_000);
+        boolean together = alike.stream().allMatch(absence -> latest.from() - absence.from() < TOGETHER_MS);
         String who = nodes.name(alike.stream().map(Absence::node).toList()) + Names.verb(alike.size(), "was", "were");
         String how = latest.cause() == CauseKind.KILLED ? " killed" : " shut down";
         String when = (latest.isMissedLate() ? " at or before " : " at ") + TimeWords.second(latest.from());

@@ -60,7 +60,8 @@ final class SameEvent {
         nodes.all().stream().filter(id -> histories.node(id).isAway() || nodes.liveness(id).isKnownDown()).forEach(away::add);
         input.analysis().absences().wrongAddresses().stream().filter(wrong -> wrong.corrected().isEmpty())
             .forEach(wrong -> away.add(wrong.node()));
-        histories.chronicle().unrecorded().stream().filter(fault -> input.analysis().absences().reach(fault) == Reachability.BROKEN)
+        histories.chronicle().unrecorded().stream()
+            .filter(fault -> input.analysis().absences().reach(fault) == Reachability.BROKEN)
             .forEach(fault -> away.add(fault.node()));
         troubles.stream().filter(trouble -> trouble.kind() == LogTrouble.Kind.DOWN).map(LogTrouble::node)
             .filter(log -> !LogTrouble.isOutdated(input.cluster(), log)).flatMapToInt(log -> log.nodeId().stream())
@@ -70,10 +71,14 @@ final class SameEvent {
 
     /** The root causes under which the other rules report it. */
     List<RootCause> rootCauses(LogTrouble trouble, Urgency urgency) {
+        AwayAtEnd away = new AwayAtEnd(analysis);
+        boolean isPartOfLoss = trouble.kind() == LogTrouble.Kind.FAILED_EARLIER
+            && away.faultsInLoss().stream().anyMatch(trouble::tells);
+        boolean stands = trouble.lasts() || isPartOfLoss;
         // What a process survived again and again must not join all the incidents in which it did.
         List<RootCause> roots = analysis.unplanned().stream()
             .filter(incident -> incident.absences().stream().anyMatch(trouble::tells))
-            .filter(incident -> incident.lasts() || !trouble.lasts() || incident.absences().stream().allMatch(trouble::tells))
+            .filter(incident -> incident.lasts() || !stands || incident.absences().stream().allMatch(trouble::tells))
             .limit(trouble.kind() == LogTrouble.Kind.SURVIVED ? 1 : Long.MAX_VALUE).map(RootCause::of)
             .collect(Collectors.toList());
         problems(trouble).forEach(problem -> roots.addAll(problem.rootCauses()));
@@ -82,12 +87,9 @@ final class SameEvent {
             if (nodes.quorum().electionsFail() && nodes.quorum().campaigning().contains(node)) {
                 roots.add(Shared.FAILED_ELECTIONS);
             }
-            roots.addAll(new AwayAtEnd(analysis).of(node));
-        } else if (trouble.kind() == LogTrouble.Kind.FAILED_EARLIER) {
-            AwayAtEnd away = new AwayAtEnd(analysis);
-            if (away.faultsInLoss().stream().anyMatch(trouble::tells)) {
-                roots.addAll(away.of(node));
-            }
+            roots.addAll(away.of(node));
+        } else if (isPartOfLoss) {
+            roots.addAll(away.of(node));
         } else if (trouble.kind() == LogTrouble.Kind.ONGOING && Trait.ABOUT_PEER.isIn(trouble.events().get(0))) {
             stillOutOfSync(node).forEach(one -> roots.add(RootCause.of(one)));
         }

@@ -229,8 +229,8 @@ final class ConnectionChecks {
             + "=[password=...]`. For that, connect to a listener that needs no SCRAM login, or add such a listener temporarily."
             + (removal.isEmpty() ? " For a new cluster, format the controllers with --add-scram." : "");
         if (Releases.levels(analysis).getOrDefault(LogState.METADATA_VERSION, FIRST_WITH_SCRAM) < FIRST_WITH_SCRAM) {
-            create = "Raise metadata.version to 3.5-IV2 or above with `kafka-features.sh upgrade`, because lower ones cannot store "
-                + "SCRAM credentials. " + create;
+            create = "Raise metadata.version to 3.5-IV2 or above with `kafka-features.sh upgrade`, because lower ones cannot "
+                + "store SCRAM credentials. " + create;
         }
         List<String> later = removed.stream().map(IncidentWords::sentence)
             .map(sentence -> sentence + " Connections that were already open keep working until they are closed.").toList();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
@@ -46,7 +45,7 @@ final class MissingMessages {
 
     private final Analysis analysis;
     private final RestartModel model;
-    private final Set<Integer> running;
+    private final List<Integer> running;
     private final Map<String, Offsets> committed = new LinkedHashMap<>();
     private final Map<String, Offsets> ifCrashed = new LinkedHashMap<>();
     private final Map<String, Offsets> inGaps = new LinkedHashMap<>();
