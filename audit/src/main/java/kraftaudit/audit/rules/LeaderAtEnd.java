@@ -138,7 +138,7 @@ final class LeaderAtEnd {
         String when = (causes.stream().allMatch(cause -> time - cause.from() < TOGETHER_MS) ? " at " : ", the last one at ")
             + TimeWords.second(time);
         Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + when + ".")
-            .about(Stream.concat(quorum.silent().stream(), quorum.down().stream()).toList()).at(time).needs(next)
+            .about(Stream.concat(quorum.silent().stream(), causes.stream().map(Absence::node)).toList()).at(time).needs(next)
             .needs(afterKills(Histories.of(analysis), quorum.down()));
         List<String> evidence = causes.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();
