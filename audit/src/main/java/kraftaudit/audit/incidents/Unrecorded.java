@@ -9,6 +9,8 @@ import kraftaudit.audit.logs.trouble.LogTrouble;
 import kraftaudit.audit.logs.trouble.StatedCause;
 import kraftaudit.audit.logs.trouble.Stories;
 import kraftaudit.audit.logs.trouble.Troubles;
+import kraftaudit.audit.nodes.AwayAtEnd;
+import kraftaudit.audit.nodes.ClusterEnd;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.nodes.QuorumEnd;
 import kraftaudit.audit.words.AbsenceWords;
@@ -21,12 +23,15 @@ import kraftaudit.replay.nodes.WrongAddress;
 /**
  * A fault that left no record, so that it is in no incident or passes for routine.
  *
- * @param time   when it began, in milliseconds since 1970
+ * @param time   when it began, in milliseconds since 1970; negative if that is unknown
  * @param clause what happened
  */
 @SuppressWarnings("exports")
 public record Unrecorded(Blame blame, long time, boolean lasts, String clause) {
-    /** The times when a node was away, and the errors with a known cause that it logged while it served or tried to start. */
+    /**
+     * The times when a node was away, the errors with a known cause that it logged while it served or tried to start, and the
+     * nodes that are down for no known fault.
+     */
     public static List<Unrecorded> of(Analysis analysis) {
         Nodes nodes = Nodes.of(analysis);
         Chronicle chronicle = Histories.of(analysis).chronicle();
@@ -37,7 +42,10 @@ public record Unrecorded(Blame blame, long time, boolean lasts, String clause) {
             .filter(trouble -> !LogTrouble.isOutdated(analysis.cluster(), trouble.node()))
             .map(trouble -> new Unrecorded(trouble.blame(), trouble.began().millis(), trouble.lasts(),
                 Stories.of(trouble, nodes.name(List.of(trouble.node().nodeId().getAsInt()))).clause()));
-        return Stream.concat(away, logged).toList();
+        Stream<Unrecorded> down = ClusterEnd.of(analysis).nodes().stream().filter(new AwayAtEnd(analysis)::isDownUnnoticed)
+            .map(end -> new Unrecorded(new Blame(end.cause(), List.of(end.id())), end.since(), true,
+                nodes.name(List.of(end.id())) + " is down at the end"));
+        return Stream.of(away, logged, down).flatMap(faults -> faults).toList();
     }
 
     private static boolean standsAlone(LogTrouble trouble, Chronicle chronicle) {

@@ -9,7 +9,9 @@ import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.history.QuorumSigns;
+import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.nodes.Absence;
+import kraftaudit.replay.nodes.NodeEnd;
 import kraftaudit.replay.nodes.QuorumAtEnd;
 
 /** Says which diagnosis each node belongs to that is away at the end. */
@@ -56,6 +58,14 @@ public final class AwayAtEnd {
     public List<Integer> inLoss(List<Integer> down) {
         return Stream.concat(down.stream().filter(this::isPartOfLoss), faultsInLoss().stream().map(Absence::node)).distinct()
             .toList();
+    }
+
+    /** Whether a node is down while others run, and is in no incident and has no fault. The metadata takes it for running. */
+    public boolean isDownUnnoticed(NodeEnd end) {
+        boolean countsAsUp = end.broker() == Broker.Phase.ONLINE
+            || end.broker() == Broker.Phase.UNREGISTERED && end.vote() != NodeEnd.Vote.NONE;
+        return end.state() == NodeEnd.State.DOWN && countsAsUp && histories.isAnySeenRunning()
+            && incidents(end.id()).isEmpty() && histories.chronicle().lasting(end.id()).isEmpty();
     }
 
     /** The incidents for which a node is still away. */

@@ -111,7 +111,7 @@ final class EndRules {
                 reportLeftDown(Nodes.of(analysis), node, verdict);
                 continue;
             }
-            if (isDownUnnoticed(analysis, node, end)) {
+            if (away.isDownUnnoticed(end) && isUnexplained(analysis, node)) {
                 verdict.examined();
                 reportUnnoticed(analysis, id, verdict);
                 continue;
@@ -153,15 +153,11 @@ final class EndRules {
         return nodes.othersServe(List.of(node.id())) && nodes.shutDown().contains(node.id()) && !cannotStart;
     }
 
-    /** Whether its process is gone while the quorum works, and neither a record nor a line shows that yet. */
-    private static boolean isDownUnnoticed(Analysis analysis, NodeHistory node, NodeEnd end) {
-        boolean countsAsUp = end.broker() == Broker.Phase.ONLINE
-            || end.broker() == Broker.Phase.UNREGISTERED && end.vote() != NodeEnd.Vote.NONE;
-        boolean inIncident = !new AwayAtEnd(analysis).incidents(node.id()).isEmpty();
-        boolean isTold = inIncident || node.last().isPresent() || node.disk().isShown()
-            || LoggedTrouble.explainedNodes(analysis).contains(node.id());
-        return end.state() == NodeEnd.State.DOWN && countsAsUp && !isTold && Histories.of(analysis).isAnySeenRunning()
-            && !QuorumEnd.of(analysis).isLeaderless() && !Nodes.of(analysis).quorum().hasNoLeader();
+    /** Whether no other rule says why a node is down: not its history, not its text log, and not the loss of the quorum. */
+    private static boolean isUnexplained(Analysis analysis, NodeHistory node) {
+        boolean withQuorum = QuorumEnd.of(analysis).isLeaderless() || Nodes.of(analysis).quorum().hasNoLeader();
+        return !withQuorum && node.last().isEmpty() && !node.disk().isShown()
+            && !LoggedTrouble.explainedNodes(analysis).contains(node.id());
     }
 
     private static void reportUnnoticed(Analysis analysis, int id, Verdict verdict) {

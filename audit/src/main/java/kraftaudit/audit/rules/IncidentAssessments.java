@@ -22,6 +22,7 @@ import kraftaudit.audit.words.AbsenceWords;
 import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.health.Cause;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.health.Incident;
@@ -349,10 +350,11 @@ final class IncidentAssessments {
                 stated.add(absence.node());
             }
         }
-        Predicate<Integer> read = node -> !analysis.textLogs().ofNode(node).isEmpty();
-        add(actions, Type.CHECK, failed.stream().filter(read.negate()).toList(),
+        Predicate<Integer> mayHaveLoggedWhy = node -> analysis.textLogs().ofNode(node).isEmpty()
+            && analysis.replicas().liveness(node) != Liveness.RUNNING;
+        add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy).toList(),
             "Read the end of server.log to learn why Kafka stopped, and fix that first.");
-        add(actions, Type.CHECK, failed.stream().filter(node -> read.test(node) && !stated.contains(node)).toList(),
+        add(actions, Type.CHECK, failed.stream().filter(mayHaveLoggedWhy.or(stated::contains).negate()).toList(),
             "Find out why Kafka stopped responding. If the process still exists, look for a long pause or a network problem. "
                 + "Otherwise look for a kill or a reboot in the logs of the machine or container.");
     }

@@ -124,22 +124,21 @@ final class LeaderAtEnd {
 
     private static Assessment deserted(Analysis analysis, Nodes nodes) {
         QuorumAtEnd quorum = nodes.quorum();
-        List<Absence> failures = failures(analysis, quorum.silent());
-        List<Absence> running = failures.stream().filter(Absence::isUnheard).toList();
+        List<Absence> causes = new AwayAtEnd(analysis).faultsInLoss();
+        List<Integer> involved = Stream.concat(quorum.silent().stream(), causes.stream().map(Absence::node)).distinct().toList();
+        List<Absence> running = failures(analysis, involved).stream().filter(Absence::isUnheard).toList();
         List<Integer> unsure = quorum.silent().stream().filter(id -> !quorum.down().contains(id))
             .filter(id -> running.stream().noneMatch(absence -> absence.node() == id)).toList();
         Action start = unsure.isEmpty() ? Action.start(quorum.down()) : AbsenceSteps.askWhetherRunning(unsure);
         List<Action> next = Stream.concat(running.stream().flatMap(absence -> AbsenceSteps.whileAway(absence).stream()),
             Stream.of(start)).toList();
-        List<Absence> causes = new AwayAtEnd(analysis).faultsInLoss();
         long time = causes.stream().mapToLong(Absence::from).max().orElse(analysis.last().timestamp());
         String what = causes.isEmpty() ? nodes.name(quorum.silent()) + " fell silent"
             : English.and(AbsenceWords.clauses(causes, nodes::name));
         String when = (causes.stream().allMatch(cause -> time - cause.from() < TOGETHER_MS) ? " at " : ", the last one at ")
             + TimeWords.second(time);
         Assessment deserted = Assessment.of(Urgency.DOWN, Shared.NODES_DOWN, "The quorum has no leader: " + what + when + ".")
-            .about(Stream.concat(quorum.silent().stream(), causes.stream().map(Absence::node)).toList()).at(time).needs(next)
-            .needs(afterKills(Histories.of(analysis), quorum.down()));
+            .about(involved).at(time).needs(next).needs(afterKills(Histories.of(analysis), quorum.down()));
         List<String> evidence = causes.stream().flatMap(failure -> AbsenceWords.evidence(failure, nodes::name).stream())
             .toList();
         deserted = deserted.inShort(evidence.isEmpty() ? List.of("The files do not show the cause.") : evidence);

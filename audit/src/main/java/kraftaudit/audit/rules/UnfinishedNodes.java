@@ -128,7 +128,8 @@ final class UnfinishedNodes {
                     + "bandwidth and the latency of that link."));
         } else {
             assessment = assessment.because("The files do not show why.").needs(Action.of(Action.Type.CHECK, ids,
-                "Find out why it does not fetch from the leader. Look for errors of the RaftManager in server.log."));
+                "Find out why it does not fetch from the leader. Check that the process is not frozen, and look for errors of "
+                    + "the RaftManager in server.log."));
         }
         verdict.broken(Severity.IRREGULAR, Where.nowhere(), "", "", found, List.of(assessment));
     }

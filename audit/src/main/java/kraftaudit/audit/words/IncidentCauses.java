@@ -183,8 +183,10 @@ record IncidentCauses(Incident incident, Naming naming) {
         }
         List<Integer> before = incident.alreadyDown();
         if (!before.isEmpty()) {
-            words.append(" while ").append(naming.of("broker", before)).append(Names.verb(before.size(), "was", "were"))
-                .append(" down");
+            // A failure that began before it was recorded can have come first.
+            boolean isInOrder = incident.began() >= incident.from().timestamp();
+            String down = naming.of("broker", before) + Names.verb(before.size(), "was", "were") + " down";
+            words.append(isInOrder ? " while " + down : " and " + down + " too");
         }
         return words.toString();
     }

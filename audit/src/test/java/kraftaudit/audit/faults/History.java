@@ -52,7 +52,7 @@ final class History {
         return agenda.now();
     }
 
-    private void runFor(long millis) {
+    void runFor(long millis) {
         long until = agenda.now() + millis;
         while (agenda.now() < until) {
             agenda.step();

@@ -53,19 +53,34 @@ final class Intent {
         List<Episode> stops = group.episodes().stream()
             .filter(episode -> episode.type() == Episode.Type.BROKER_DOWN || episode.type() == Episode.Type.CONTROLLER_RESTART)
             .toList();
-        boolean upgrade = upgrades.stream().anyMatch(raised -> raised.began().time() >= group.from()
-            && raised.began().time() - group.until() <= Thresholds.SERIES);
-        return upgrade || isOneAfterAnother(stops) || stops.stream().anyMatch(this::isOrderly);
+        return leadsToUpgrade(group) || isOneAfterAnother(stops) || stops.stream().anyMatch(this::isOrderly);
     }
 
-    /** The stops of a group that nobody can have wanted, each with what followed from it. */
+    private boolean leadsToUpgrade(EpisodeGroup group) {
+        return upgrades.stream().anyMatch(raised -> raised.began().time() >= group.from()
+            && raised.began().time() - group.until() <= Thresholds.SERIES);
+    }
+
+    /** Whether one of several controllers restarted without a sign of intent. That brokers stop at about that time is none. */
+    private boolean restartsAlone(Episode restart, EpisodeGroup group) {
+        if (restart.type() != Episode.Type.CONTROLLER_RESTART || voters().size() < 2 || leadsToUpgrade(group)) {
+            return false;
+        }
+        boolean othersToo = group.any(other -> other.type() == restart.type() && other.node() != restart.node());
+        List<Episode> brokers = Episode.only(Episode.Type.BROKER_DOWN, group.episodes());
+        return !othersToo && !isOrderly(restart) && !brokers.isEmpty()
+            && brokers.stream().noneMatch(down -> down.node() == restart.node());
+    }
+
+    /** The stops of a group that are no part of its planned work, each with what followed from it. */
     List<EpisodeGroup> abruptIn(EpisodeGroup group) {
         // A handover can be slow. If other controllers restart in turn, only a text log can show that it was none.
         boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));
         List<Absence> abrupt = notices.absences(group.episodes()).stream()
             .filter(absence -> absence.isAbrupt() && (absence.ending().isPresent() || !controllersRoll)).toList();
         List<Episode> stops = group.episodes().stream()
-            .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent()).toList();
+            .filter(episode -> notices.absence(episode).filter(abrupt::contains).isPresent() || restartsAlone(episode, group))
+            .toList();
         Function<Episode, Optional<Episode>> stopOf = episode -> stops.stream()
             .filter(stop -> follows(episode, stop) || notices.isBrokerOf(stop, episode)).findFirst();
         return stops.stream().map(stop -> group.only(episode -> stopOf.apply(episode).orElse(null) == stop))

@@ -140,14 +140,20 @@ public record Absence(Notice notice, CauseKind cause, int culprit, Optional<Term
         if (isOfOtherProcess(other) || other.isOfOtherProcess(this)) {
             return false;
         }
-        long shared = Math.min(causeUntil(), other.causeUntil()) - Math.max(from(), other.from());
-        long shorter = Math.min(causeUntil() - from(), other.causeUntil() - other.from());
+        long shared = Math.min(causeUntil(), other.causeUntil()) - Math.max(causeFrom(), other.causeFrom());
+        long shorter = Math.min(causeUntil() - causeFrom(), other.causeUntil() - other.causeFrom());
         return shared >= Math.min(shorter / 2, NodeStates.SAME_MOMENT_MS);
     }
 
     /** Whether it struck a process that went on or is the last, while the other absence is the end of one. */
     private boolean isOfOtherProcess(Absence other) {
         return other.ending.isPresent() && (isUnheard() || lasts() && !other.lasts());
+    }
+
+    /** A broker is only fenced when it has been silent for a while. */
+    private long causeFrom() {
+        boolean fenced = notice.isOfFencing() && notice.at().offset() >= 0;
+        return fenced && isMissedLate() ? Math.min(from(), notice.time() - NodeStates.SAME_MOMENT_MS) : from();
     }
 
     private long causeUntil() {

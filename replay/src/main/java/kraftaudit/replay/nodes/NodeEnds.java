@@ -43,14 +43,14 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         Condition condition = newest.flatMap(process -> byProcess(node, process, signs, outOfService))
             .or(() -> broker == Broker.Phase.STARTING ? byRegistration(signs, outOfService) : Optional.empty())
             .orElseGet(() -> byOtherSigns(node, isShown, outOfService));
-        if (condition.state() == State.UP && broker == Broker.Phase.ONLINE && !quorum.voters().contains(node.id())) {
-            condition = signs.filter(this::isBehind).map(copy -> new Condition(State.BEHIND, copy.lastRecord()))
-                .orElse(condition);
+        boolean onlyFetches = broker == Broker.Phase.ONLINE && !quorum.voters().contains(node.id());
+        if (onlyFetches && signs.isPresent() && isBehind(signs.get(), condition.state())) {
+            condition = new Condition(State.BEHIND, signs.get().lastRecord());
         }
         boolean failed = condition.state() == State.FAILED_START || condition.state() == State.HALTED;
         CauseKind cause = failed ? CauseKind.of(newest.orElseThrow().ending().orElseThrow()) : node.blame().kind();
         return new NodeEnd(node.id(), condition.state(), condition.since(), condition.state() == State.UP ? CauseKind.NOT_SHOWN
-            : cause, newest.flatMap(KafkaProcess::startup), vote(node.id(), condition.state(), signs, newest), broker);
+            : cause, newest.flatMap(KafkaProcess::startup), vote(node, condition.state(), signs, newest), broker);
     }
 
     /** Empty if the node's own metadata log goes on long after its text log, which then shows an earlier time. */
@@ -129,7 +129,8 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         return new Condition(isShown || leader.equals(Optional.of(node.id())) ? State.UP : State.NOT_SHOWN, -1);
     }
 
-    private Vote vote(int node, State state, Optional<NodeSigns> signs, Optional<KafkaProcess> newest) {
+    private Vote vote(NodeHistory history, State state, Optional<NodeSigns> signs, Optional<KafkaProcess> newest) {
+        int node = history.id();
         if (!quorum.voters().contains(node)) {
             return Vote.NONE;
         }
@@ -145,38 +146,45 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         if (otherDisk.contains(node)) {
             return Vote.OTHER_DISK;
         }
-        if (isLeaderless || state == State.WAITING || endTime < 0) {
+        if (state == State.WAITING || endTime < 0) {
             return Vote.NO_LEADER;
         }
-        if (signs.isPresent() && isStuck(signs.get(), newest)) {
+        if (signs.isPresent() && isStuck(signs.get(), newest, history.isMissedAsVoter() ? Stalls.BEHIND_MS : STALE_MS)) {
             return Vote.STUCK;
         }
-        if (quorum.campaigning().contains(node)) {
+        if (isLeaderless || quorum.campaigning().contains(node)) {
             return Vote.NO_LEADER;
         }
         if (leader.equals(Optional.of(node))) {
             return Vote.LEADS;
         }
-        return signs.filter(copy -> endTime - copy.lastRecord() <= STALE_MS).isPresent() ? Vote.FOLLOWS : Vote.NOT_SHOWN;
+        boolean isCurrent = signs.filter(copy -> endTime - copy.lastRecord() <= STALE_MS).isPresent();
+        return isCurrent && !history.isMissedAsVoter() ? Vote.FOLLOWS : Vote.NOT_SHOWN;
     }
 
     /**
-     * Whether the others wrote on for long while it ran and fetched nothing. A text log that is newer than the metadata log does
-     * not show that alone, because it may have been copied later.
+     * Whether the others wrote on for some milliseconds while it ran and fetched nothing. A text log that is newer than the
+     * metadata log does not show that alone, because it may have been copied later.
      */
-    private boolean isStuck(NodeSigns copy, Optional<KafkaProcess> newest) {
+    private boolean isStuck(NodeSigns copy, Optional<KafkaProcess> newest, long patience) {
         long ranUntil = copy.has(Sign.SEEN_RUNNING) ? copy.lastNote() : -1;
         if (leftEpoch.contains(copy.id())) {
             ranUntil = newest.stream().flatMapToLong(process -> process.last().utc().stream()).reduce(ranUntil, Math::max);
         }
         long waitsSince = Math.max(copy.lastRecord(), copy.lastStart());
-        return waitsSince > 0 && Math.min(ranUntil, endTime) - waitsSince > STALE_MS;
+        return waitsSince > 0 && Math.min(ranUntil, endTime) - waitsSince > patience;
     }
 
-    /** Without a leader no broker fetches anything, but one that works logs its attempts. */
-    private boolean isBehind(NodeSigns copy) {
+    /**
+     * Without a leader no broker fetches anything, but one that works logs its attempts. One that waits after a crash can have
+     * lost its last records instead of missing them.
+     */
+    private boolean isBehind(NodeSigns copy, State state) {
+        if (state != State.UP && state != State.WAITING) {
+            return false;
+        }
         long last = copy.lastRecord();
-        boolean missedRecords = Math.min(endTime, copy.lastNote()) - last >= Stalls.BEHIND_MS;
+        boolean missedRecords = state == State.UP && Math.min(endTime, copy.lastNote()) - last >= Stalls.BEHIND_MS;
         boolean isSilent = isLeaderless && logs.ofNode(copy.id()).stream().flatMapToLong(log -> log.last().utc().stream()).max()
             .stream().anyMatch(line -> line <= last);
         return copy.has(Sign.SEEN_RUNNING) && last > 0 && copy.lastNote() - last > STALE_MS && (missedRecords || isSilent);

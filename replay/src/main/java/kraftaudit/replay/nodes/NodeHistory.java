@@ -87,6 +87,11 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
             .orElse(new Blame(CauseKind.NOT_SHOWN, List.of(id)));
     }
 
+    /** Whether an incident says that its metadata log ends before that of the other voters. */
+    boolean isMissedAsVoter() {
+        return absences.stream().anyMatch(absence -> absence.lasts() && absence.notice().type() == Notice.Type.VOTER_BEHIND);
+    }
+
     /** Whether it is fenced at the end, or some source shows that it has failed. */
     public boolean isAway() {
         return last.filter(absence -> absence.cause() != CauseKind.STOPPED).isPresent() || unanswered.isPresent()

@@ -91,8 +91,10 @@ final class Stalls {
         long othersWentOn = Math.max(terms.end(), terms.isPaced() ? contacts.end() - Contacts.SOON_MS : 0);
         boolean leftBehind = silentSince && Math.min(seen.noted(), othersWentOn) - seen.time() >= BEHIND_MS;
         long lastSign = Math.max(seen.time(), log.last().millis());
+        // The timeouts also stop when their caller goes down. Then the node's own long silence has to show it.
+        boolean longSilent = terms.isPaced() && silentSince && seen.noted() - lastSign >= STRUGGLE_MS;
         boolean unanswered = contacts.lastTimeoutTo(open.node(), lastSign, seen.noted()).stream()
-            .anyMatch(timeout -> Math.min(seen.noted(), timeout) - lastSign >= BEHIND_MS);
+            .anyMatch(timeout -> longSilent || Math.min(seen.noted(), timeout) - lastSign >= BEHIND_MS);
         Optional<FailedCalls> refusals = contacts.refusals(open.node(), seen.time());
         return switch (seen.process()) {
             case STOPPED -> Optional.of(open.as(CauseKind.KILLED));
