@@ -164,12 +164,12 @@ final class LostBranches {
     }
 
     private static String howToRepeat(Transition change) {
-        String repeat = "If you still want that voter change, repeat it with kafka-metadata-quorum.sh";
+        String repeat = "If you still want that voter change, repeat it with `kafka-metadata-quorum.sh";
         if (!change.onlyAdded().isEmpty()) {
-            return repeat + " add-controller on " + Names.nodes("controller", change.onlyAdded()) + ".";
+            return repeat + " add-controller` on " + Names.nodes("controller", change.onlyAdded()) + ".";
         }
-        return repeat + (change.onlyRemoved().isEmpty() ? "."
-            : " remove-controller for " + Names.nodes("controller", change.onlyRemoved()) + ".");
+        return repeat + (change.onlyRemoved().isEmpty() ? "`."
+            : " remove-controller` for " + Names.nodes("controller", change.onlyRemoved()) + ".");
     }
 
     /** Controllers that were formatted again overwrite the old history on every node that follows them. */

@@ -146,7 +146,7 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
         if (otherDisk.contains(node)) {
             return Vote.OTHER_DISK;
         }
-        if (state == State.WAITING || endTime < 0) {
+        if (state == State.WAITING || endTime < 0 || isLeaderless && quorum.campaigning().contains(node)) {
             return Vote.NO_LEADER;
         }
         if (signs.isPresent() && isStuck(signs.get(), newest, history.isMissedAsVoter() ? Stalls.BEHIND_MS : STALE_MS)) {

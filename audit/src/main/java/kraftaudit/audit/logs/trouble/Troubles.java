@@ -96,7 +96,8 @@ public record Troubles(List<LogTrouble> all) {
         Histories histories = Histories.of(cluster);
         if (missing instanceof Missing.FormerLeader && missing.since().millis() < cluster.last().timestamp()) {
             return histories.chronicle().faults().stream()
-                .anyMatch(fault -> fault.node() == node && fault.cause() == CauseKind.CUT_OFF);
+                .filter(fault -> fault.node() == node && fault.cause() == CauseKind.CUT_OFF)
+                .anyMatch(fault -> Math.abs(missing.since().millis() - fault.from()) <= Absences.FENCED_WITHIN_MS);
         }
         return !(missing instanceof Unanswered) || histories.node(node).unanswered().isPresent();
     }
