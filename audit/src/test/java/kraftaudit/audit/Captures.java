@@ -51,11 +51,22 @@ public final class Captures {
             if (!Files.isDirectory(folder)) {
                 Path unfinished = Files.createTempDirectory(Files.createDirectories(folder.getParent()), name);
                 unpack(archive, unfinished);
-                Files.move(unfinished, folder);
+                publish(unfinished, folder);
             }
             return folder;
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** The other test process may have unpacked the same capture meanwhile. */
+    private static void publish(Path unfinished, Path folder) throws IOException {
+        try {
+            Files.move(unfinished, folder);
+        } catch (IOException taken) {
+            if (!Files.isDirectory(folder)) {
+                throw taken;
+            }
         }
     }
 
