@@ -205,6 +205,11 @@ public record Action(Type type, Purpose purpose, List<Integer> nodes, String tex
             || purpose == Purpose.Simple.MIGRATION || purpose == Purpose.Simple.NEW_REGISTRATION;
     }
 
+    /** Whether its words let the operator leave it out, so that no other step can rely on it. */
+    public boolean mayBeSkipped() {
+        return purpose == Purpose.Simple.MISSED_VOTERS;
+    }
+
     /** What it does to the cluster, for the gate. */
     public List<Step> effects() {
         Stream<Step> starts = starts() ? nodes.stream().map(Step.Start::new) : Stream.empty();

@@ -89,7 +89,7 @@ final class Planner {
     /** A changed setting only applies from the next start on. */
     private Optional<Action> restartForSettings(List<Action> plan) {
         Set<Integer> started = plan.stream().filter(action -> action.type().precondition() == Action.Precondition.MAY_START)
-            .flatMap(action -> action.nodes().stream()).collect(Collectors.toSet());
+            .filter(action -> !action.mayBeSkipped()).flatMap(action -> action.nodes().stream()).collect(Collectors.toSet());
         List<Integer> waiting = nodesOf(Type.CHANGE_SETTING).filter(node -> !started.contains(node) && !held.contains(node))
             .filter(node -> !nodes.liveness(node).mayBeDown()).toList();
         return waiting.isEmpty() || has(Type.RECOVER_QUORUM) || has(Type.PLACE_RECOVERED_LOG) ? Optional.empty()
@@ -190,7 +190,7 @@ final class Planner {
         }
         if (action.type() == Type.RESTART) {
             boolean restartsAnyway = action.purpose() == Purpose.Simple.PLAIN && actions.stream()
-                .filter(other -> other.type() == Type.RESTART && other.purpose() != Purpose.Simple.PLAIN)
+                .filter(other -> other.type() == Type.RESTART && other.purpose() != Purpose.Simple.PLAIN && !other.mayBeSkipped())
                 .anyMatch(other -> other.nodes().contains(node));
             return !last && !restartsAnyway && nodesOf(Type.START).noneMatch(id -> id == node);
         }

@@ -51,6 +51,12 @@ class PlannerTest {
     }
 
     @Test
+    void aRestartThatMayBeSkippedStandsInForNoOther() {
+        Action unlessDone = Action.of(Type.RESTART, List.of(2), "Unless it was.").about(Purpose.Simple.MISSED_VOTERS);
+        assertEquals(List.of(List.of(2), List.of(2)), nodesOf(Type.RESTART, Action.restart(List.of(2)), unlessDone));
+    }
+
+    @Test
     void followUpThatRestartsNodesIsAStartLikeAnyOther() {
         Action unnamed = Action.of(Type.FOLLOW_UP, "Restart them.").about(Purpose.Simple.MIGRATION);
         Action restart = unnamed.on(List.of(2));
