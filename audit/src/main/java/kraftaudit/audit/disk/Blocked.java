@@ -28,11 +28,12 @@ public record Blocked(int broker, Disk disk, Obstacle obstacle, boolean ofCompac
             long examined = 0;
             for (NodeCopy node : analysis.nodes().stream().filter(NodeCopy::hasFolders).toList()) {
                 BrokerSettings settings = new BrokerSettings(analysis, node);
+                int broker = node.id();
                 StartTime now = StartTime.ofCapture(analysis, node);
                 for (Disk disk : node.disks()) {
                     List<Disks.Folder> inUse = disks.folders(disk).stream()
                         .filter(folder -> folder.isInUse() && !folder.found().segments().isEmpty()).toList();
-                    found.addAll(inUse.parallelStream().map(folder -> find(node.id(), disk,
+                    found.addAll(inUse.parallelStream().map(folder -> find(broker, disk,
                         folder.log(disks.files(disk).of(folder.found())), settings.of(folder.found().name().topic()), now))
                         .flatMap(Optional::stream).toList());
                     examined += inUse.size();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.replay.cluster.Broker;
@@ -36,6 +37,7 @@ final class ElectionForecast {
     private final Map<Integer, Broker.Phase> phases = new HashMap<>();
     private final boolean elr;
     private final boolean ignoresUnclean;
+    private final Map<Integer, ClusterAtEnd.Node> nodes = new ConcurrentHashMap<>();
     private final Forecast forecast = new Forecast(this::node);
     /** By the name of the topic and the number of replicas. */
     private final Map<Map.Entry<String, Integer>, Leadership.Rules> rulesByTopic = new HashMap<>();
@@ -74,6 +76,10 @@ final class ElectionForecast {
     }
 
     ClusterAtEnd.Node node(int broker) {
+        return nodes.computeIfAbsent(broker, this::newNode);
+    }
+
+    private ClusterAtEnd.Node newNode(int broker) {
         boolean unfenced = phases.get(broker) == Broker.Phase.ONLINE || phases.get(broker) == Broker.Phase.UNKNOWN;
         return new ClusterAtEnd.Node(broker, states.process(broker), unfenced, ClusterAtEnd.MetadataLog.UNFIT);
     }

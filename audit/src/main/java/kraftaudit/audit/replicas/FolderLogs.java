@@ -21,8 +21,13 @@ final class FolderLogs {
     FolderLogs(Replicas replicas, Outlook outlook) {
         this.replicas = replicas;
         this.outlook = outlook;
-        cleaned = outlook.replicas().stream().flatMap(replica -> replica.disk().stream())
-            .mapToLong(disk -> disk.contents().offsets().cleanedUpTo(outlook.name())).max().orElse(0);
+        long highest = 0;
+        for (Replica replica : outlook.replicas()) {
+            if (replica.disk().isPresent()) {
+                highest = Math.max(highest, replica.disk().get().contents().offsets().cleanedUpTo(outlook.name()));
+            }
+        }
+        cleaned = highest;
     }
 
     /**
@@ -39,9 +44,13 @@ final class FolderLogs {
      * as the leader it would make the others delete theirs.
      */
     private ReplicaLog withLostHead(ReplicaLog log) {
-        long start = outlook.replicas().stream().filter(other -> other.isServed() && other.log().hasRecords())
-            .mapToLong(other -> other.log().start()).min().orElse(log.start());
-        if (start >= log.start() || outlook.partition().filter(replicas::isOnlyCompacted).isEmpty()) {
+        long start = log.start();
+        for (Replica other : outlook.replicas()) {
+            if (other.isServed() && other.log().hasRecords()) {
+                start = Math.min(start, other.log().start());
+            }
+        }
+        if (start == log.start() || outlook.partition().filter(replicas::isOnlyCompacted).isEmpty()) {
             return log;
         }
         return new ReplicaLog(log.folder(), start, log.end(), log.lastEpoch(), log.records(), log.highWatermark(), log.synced());
@@ -111,7 +120,9 @@ final class FolderLogs {
         Stretch open = new Stretch(Offsets.ANY_EPOCH, replica.log().start(), end);
         for (LeaderEpochs.Start start : replica.folder().orElseThrow().epochs()) {
             long from = Math.min(end, Math.max(open.from(), start.startOffset()));
-            stretches.add(new Stretch(open.epoch(), open.from(), from));
+            if (from > open.from()) {
+                stretches.add(new Stretch(open.epoch(), open.from(), from));
+            }
             open = new Stretch(start.epoch(), from, end);
         }
         stretches.add(open);

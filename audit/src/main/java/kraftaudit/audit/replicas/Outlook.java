@@ -57,8 +57,22 @@ public record Outlook(String name, Optional<Entity> partition, List<Replica> rep
             .thenComparing(replica -> candidates().contains(replica.broker())));
     }
 
+    boolean has(int broker, Why why) {
+        for (Replica replica : replicas) {
+            if (replica.broker() == broker && replica.why() == why) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The folder that a broker takes for this partition. */
     public Optional<Replica> served(int broker) {
-        return replicas.stream().filter(replica -> replica.broker() == broker && replica.isServed()).findFirst();
+        for (Replica replica : replicas) {
+            if (replica.broker() == broker && replica.isServed()) {
+                return Optional.of(replica);
+            }
+        }
+        return Optional.empty();
     }
 }

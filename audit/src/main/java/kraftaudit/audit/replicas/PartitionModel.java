@@ -66,8 +66,7 @@ final class PartitionModel {
 
     /** Of two folders, the plan keeps the better one. Kafka prefers a *-future folder that the metadata already names. */
     private Optional<Replica> loaded(int broker) {
-        boolean promotes = outlook.replicas().stream()
-            .anyMatch(one -> one.broker() == broker && one.why() == Why.REPLACED_BY_FUTURE);
+        boolean promotes = outlook.has(broker, Why.REPLACED_BY_FUTURE);
         return outlook.best(one -> one.broker() == broker && (promotes ? one.why() == Why.MOVING : one.isServed()));
     }
 
@@ -89,8 +88,7 @@ final class PartitionModel {
     private Optional<ReplicaLog> withoutFolder(int broker) {
         boolean emptyDisks = replicas.node(broker).filter(node -> node.blank() || node.isUnformatted() && node.whole())
             .isPresent();
-        boolean unseen = outlook.replicas().stream()
-            .anyMatch(one -> one.broker() == broker && (one.why() == Why.NOT_COPIED || one.why() == Why.UNREAD));
+        boolean unseen = outlook.has(broker, Why.NOT_COPIED) || outlook.has(broker, Why.UNREAD);
         return emptyDisks || !unseen ? Optional.of(ReplicaLog.EMPTY) : Optional.empty();
     }
 

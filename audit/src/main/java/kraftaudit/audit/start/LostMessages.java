@@ -51,8 +51,9 @@ final class LostMessages {
         List<Loss> doubtful = new ArrayList<>();
         List<Replica> onceHoled = new ArrayList<>();
         for (Outlook outlook : analysis.replicas().areExamined() ? analysis.replicas().outlooks() : List.<Outlook>of()) {
-            if (outlook.partition().isPresent()) {
-                analysis.replicas().earlier(outlook.partition().get()).stream().filter(Replica::hasHole).forEach(onceHoled::add);
+            List<Replica> earlier = outlook.partition().map(analysis.replicas()::earlier).orElse(List.of());
+            if (!earlier.isEmpty()) {
+                earlier.stream().filter(Replica::hasHole).forEach(onceHoled::add);
                 lost.overwritten(outlook, LostMessages::highWatermark).ifPresentOrElse(overwritten::add,
                     () -> lost.overwrittenAfterCrash(outlook).ifPresent(doubtful::add));
             }
@@ -113,8 +114,7 @@ final class LostMessages {
      */
     private Optional<Loss> overwritten(Outlook outlook, ToLongFunction<Replica> reach) {
         List<Replica> earlier = analysis.replicas().earlier(outlook.partition().orElseThrow());
-        Optional<Replica> best = earlier.isEmpty() || isToldWithElection(outlook) ? Optional.empty()
-            : outlook.best(Replica::isServed);
+        Optional<Replica> best = isToldWithElection(outlook) ? Optional.empty() : outlook.best(Replica::isServed);
         List<Loss> losses = new ArrayList<>();
         for (Replica old : best.isPresent() ? earlier : List.<Replica>of()) {
             long end = reach.applyAsLong(old);

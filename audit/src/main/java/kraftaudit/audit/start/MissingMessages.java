@@ -62,7 +62,7 @@ final class MissingMessages {
 
     private static MissingMessages examined(Analysis analysis) {
         MissingMessages missing = new MissingMessages(analysis);
-        missing.model.cluster().partitions().stream()
+        missing.model.cluster().partitions().stream().filter(partition -> !missing.isWhole(partition))
             .filter(partition -> partition.replicas().stream().allMatch(replica -> replica.log().isPresent()))
             .forEach(missing::examine);
         return missing;
@@ -100,6 +100,23 @@ final class MissingMessages {
 
     private static Stream<ReplicaLog> logs(Partition partition) {
         return partition.replicas().stream().flatMap(replica -> replica.log().stream());
+    }
+
+    /** Whether every replica vouches for a log without gaps, which reaches all high watermarks. Most partitions are like that. */
+    private boolean isWhole(Partition partition) {
+        long reached = Long.MAX_VALUE;
+        long noted = 0;
+        for (ClusterAtEnd.Replica replica : partition.replicas()) {
+            Optional<ReplicaLog> log = replica.log().filter(known -> !known.folder().isEmpty() && known.gaps().isEmpty());
+            if (log.isEmpty() || !partition.vouches(replica)) {
+                return false;
+            }
+            reached = Math.min(reached, log.get().end());
+        }
+        for (Replica replica : model.outlooks().get(partition.name()).replicas()) {
+            noted = Math.max(noted, replica.folder().map(folder -> folder.highWatermark().orElse(0)).orElse(0L));
+        }
+        return noted <= reached;
     }
 
     private void examine(Partition partition) {

@@ -52,16 +52,14 @@ interface FolderListing {
     }
 
     private static List<Entry> ofSystem(Path folder) throws IOException {
-        List<Entry> entries = new ArrayList<>();
+        List<Path> paths = new ArrayList<>();
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
-            for (Path path : stream) {
-                entries.add(look(path));
-            }
+            stream.forEach(paths::add);
         } catch (DirectoryIteratorException failure) {
             throw failure.getCause();
         }
-        entries.sort(Comparator.comparing(Entry::name, NAME_ORDER).thenComparing(Entry::path));
-        return entries;
+        return (paths.size() < FolderWalk.MANY ? paths.stream() : paths.parallelStream()).map(FolderListing::look)
+            .sorted(Comparator.comparing(Entry::name, NAME_ORDER).thenComparing(Entry::path)).toList();
     }
 
     private static Entry look(Path path) {

@@ -18,7 +18,7 @@ final class FolderWalk {
     /** How many levels below a PATH are entered. Real captures have fewer than ten. */
     static final int DEEPEST = 64;
     static final String OUTSIDE_DIRECTORIES = "in no log directory of its archive";
-    private static final int MANY = 1000;
+    static final int MANY = 1000;
 
     private final GivenPath path;
     private final FolderListing listing;

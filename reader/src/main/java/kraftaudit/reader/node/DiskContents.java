@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.capture.FileKind;
@@ -47,7 +49,7 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
                 .map(name -> new FolderReading(file, name, parsed).fromDisk(clean).finish(offsets)))
             .flatMap(Optional::stream).toList();
         // Only a broker minds other folders, and it leaves checkpoints.
-        return new DiskContents(folders, offsets.files().isEmpty() ? List.of() : misnamed(disk), offsets, false,
+        return new DiskContents(folders, offsets.files().isEmpty() ? List.of() : misnamed(disk, folders), offsets, false,
             Optional.empty());
     }
 
@@ -57,11 +59,12 @@ public record DiskContents(List<PartitionFolder> folders, List<String> misnamed,
     }
 
     /** Lists the directory again, since a folder with a metadata log in it counts as a copy of its own. */
-    private static List<String> misnamed(Disk disk) {
+    private static List<String> misnamed(Disk disk, List<PartitionFolder> wellNamed) {
         Map<Path, CapturedFile> seen = new HashMap<>();
         disk.files().forEach(file -> seen.put(file.path(), file));
+        Set<Path> read = wellNamed.stream().map(folder -> folder.file().path()).collect(Collectors.toSet());
         try (Stream<Path> entries = Files.list(disk.files().get(0).path().getParent())) {
-            return entries.<String>mapMulti((path, found) -> {
+            return entries.filter(path -> !read.contains(path)).<String>mapMulti((path, found) -> {
                 CapturedFile file = seen.get(path);
                 String name = file == null ? path.getFileName().toString() : file.ownName();
                 if (FolderName.parse(name).isEmpty() && !OtherFolders.isExpectedInCopy(name)

@@ -77,9 +77,9 @@ public record MissingRecords(long end, List<Trace> after, List<Trace> before) {
     private static List<Trace> leftBehind(CopyHistory copy) {
         long start = number(copy.scan().segments().get(0).file());
         Set<Long> segments = segments(copy);
-        return copy.scan().directory().files().stream().filter(file -> number(file) < start && switch (file.kind()) {
-            case OFFSET_INDEX, TIME_INDEX -> !segments.contains(number(file));
-            case CHECKPOINT -> true;
+        return copy.scan().directory().files().stream().filter(file -> switch (file.kind()) {
+            case OFFSET_INDEX, TIME_INDEX -> number(file) < start && !segments.contains(number(file));
+            case CHECKPOINT -> number(file) < start;
             default -> false;
         }).map(file -> new Trace(file, number(file), file.kind() == FileKind.CHECKPOINT ? Weight.LIKELY : Weight.CERTAIN))
             .sorted(Comparator.comparingLong(Trace::offset)).toList();

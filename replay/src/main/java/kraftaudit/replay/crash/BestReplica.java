@@ -14,6 +14,9 @@ public final class BestReplica {
     /** The one with the most records, on the branch that has the latest leader epoch. Empty if no log is known. */
     public static Optional<Replica> of(Partition partition) {
         List<Replica> known = partition.replicas().stream().filter(replica -> replica.log().isPresent()).toList();
+        if (known.size() == 1) {
+            return Optional.of(known.get(0));
+        }
         Comparator<Replica> byEnd = Comparator.comparingInt((Replica replica) -> lastEpoch(log(replica), known))
             .thenComparingLong(replica -> log(replica).end());
         return known.stream().max(byEnd).flatMap(latest -> {
@@ -36,7 +39,7 @@ public final class BestReplica {
         if (own.isEmpty()) {
             return false;
         }
-        return own.get().end() < own.get().highWatermark() || Takeover.cost(partition, broker).stream()
+        return own.get().end() < own.get().highWatermark() || !partition.isAgreed() && Takeover.cost(partition, broker).stream()
             .anyMatch(loss -> loss.kind() == Loss.Kind.TRUNCATED
                 && !loss.records().sharedWith(log(of(partition).orElseThrow()).records()).isEmpty());
     }

@@ -3,6 +3,7 @@ package kraftaudit.replay.crash;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -109,7 +110,22 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
         }
 
         public Replica replica(int broker) {
-            return replicas.stream().filter(replica -> replica.broker() == broker).findFirst().orElseThrow();
+            for (Replica replica : replicas) {
+                if (replica.broker() == broker) {
+                    return replica;
+                }
+            }
+            throw new NoSuchElementException(name + " has no replica on broker " + broker);
+        }
+
+        /** Whether every log is known and has the same records, with none left over. Then no election can cost anything. */
+        boolean isAgreed() {
+            for (Replica replica : replicas) {
+                if (replica.log().isEmpty() || !replica.log().get().hasSameRecords(replicas.get(0).log().orElseThrow())) {
+                    return false;
+                }
+            }
+            return leftovers.isEmpty();
         }
 
         /** Whether a replica is certain to hold every record that the current branch has committed. */

@@ -1,11 +1,11 @@
 package kraftaudit.replay.crash;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.replay.state.PartitionState;
 import kraftaudit.replay.state.Value;
@@ -37,7 +37,7 @@ public record Leadership(List<Integer> replicas, Set<Integer> isr, Set<Integer> 
 
     public static Leadership of(PartitionState state, Rules rules) {
         Value.Ids last = state.lastKnownEligible();
-        return new Leadership(state.replicas().stream().boxed().toList(), ids(state.isr()), ids(state.eligible()),
+        return new Leadership(ids(state.replicas()), Set.copyOf(ids(state.isr())), Set.copyOf(ids(state.eligible())),
             last.count() == 1 ? last.get(0) : NONE, Math.max(NONE, state.leader()), rules);
     }
 
@@ -50,8 +50,12 @@ public record Leadership(List<Integer> replicas, Set<Integer> isr, Set<Integer> 
         return new Leadership(replicas, isr, eligible, lastKnown, leader, new Rules(rules.elr(), rules.minIsr(), false));
     }
 
-    private static Set<Integer> ids(Value.Ids ids) {
-        return ids.stream().boxed().collect(Collectors.toSet());
+    private static List<Integer> ids(Value.Ids ids) {
+        List<Integer> list = new ArrayList<>(ids.count());
+        for (int i = 0; i < ids.count(); i++) {
+            list.add(ids.get(i));
+        }
+        return list;
     }
 
     /** @param active the brokers that the controller takes for running */

@@ -123,6 +123,9 @@ final class Progress {
      * They count all the same if a new leader is elected without them, because it can never start again without losing them.
      */
     List<Loss> losses(Partition partition, RepairBatch batch, IntPredicate runs) {
+        if (partition.isAgreed()) {
+            return List.of();
+        }
         List<Loss> losses = new ArrayList<>();
         Offsets safe = saved.getOrDefault(partition.name(), Offsets.NONE);
         for (ClusterAtEnd.Replica replica : partition.replicas()) {

@@ -23,6 +23,10 @@ public record ReplicaLog(String folder, long start, long end, int lastEpoch, Off
         return Offsets.between(start, end).minus(records);
     }
 
+    boolean hasSameRecords(ReplicaLog other) {
+        return records.stretches().equals(other.records.stretches());
+    }
+
     ReplicaLog cutAt(long offset) {
         Offsets kept = records.below(offset);
         int epoch = kept.stretches().stream().mapToInt(Offsets.Stretch::epoch).max().orElse(-1);
