@@ -43,6 +43,9 @@
 
     <project.home>https://example.org/kraft-audit</project.home>
 
+    <!-- A long test that comes last leaves one core idle. The simulations and fuzzers are at the end of the alphabet. -->
+    <test.order>reversealphabetical</test.order>
+
     <!-- The one program to run by Maven is the campaign of the simulation, in replay. -->
     <exec.skip>true</exec.skip>
     <exec.mainClass>kraftaudit.simulation.Campaign</exec.mainClass>
@@ -345,6 +348,7 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- Two processes keep two cores busy. Most tests are over before the second compiler would pay off. -->
             <forkCount>2</forkCount>
+            <runOrder>${test.order}</runOrder>
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
           </configuration>
         </plugin>
@@ -372,10 +376,17 @@
             <configuration>
               <target>
                 <taskdef name="checkstyle" classname="com.puppycrawl.tools.checkstyle.ant.CheckstyleAntTask" />
-                <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
-                  <fileset dir="${project.basedir}" includes="**/*.java" excludes="**/target/**"
-                           excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
-                </checkstyle>
+                <!-- Two halves, so that both cores work. -->
+                <parallel>
+                  <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
+                    <fileset dir="${project.basedir}" includes="audit/src/main/**/*.java,reader/**/*.java" excludes="**/target/**"
+                             excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
+                  </checkstyle>
+                  <checkstyle config="${project.basedir}/.ci/checkstyle.xml" maxWarnings="0">
+                    <fileset dir="${project.basedir}" includes="**/*.java" excludes="**/target/**,audit/src/main/**,reader/**"
+                             excludesfile="${project.basedir}/.ci/checkstyle-exempt.txt" />
+                  </checkstyle>
+                </parallel>
               </target>
             </configuration>
           </execution>

@@ -10,6 +10,11 @@
   <artifactId>reader</artifactId>
   <name>kraft-audit reader</name>
 
+  <properties>
+    <!-- Here the longest tests are those of batches. -->
+    <test.order>alphabetical</test.order>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

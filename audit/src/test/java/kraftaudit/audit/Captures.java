@@ -78,7 +78,7 @@ public final class Captures {
                 if (entry.isDirectory()) {
                     Files.createDirectories(path);
                 } else {
-                    Files.copy(in, path);
+                    Files.copy(in, Files.createDirectories(path.getParent()).resolve(path.getFileName()));
                 }
             }
         }

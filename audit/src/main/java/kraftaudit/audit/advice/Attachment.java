@@ -44,6 +44,18 @@ public record Attachment(String name, String checksum, List<Slice> copied, ByteB
         }
     }
 
+    /** Plans compare their tasks often, and the added bytes can be many. */
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Attachment that && name.equals(that.name) && checksum.equals(that.checksum)
+            && copied.equals(that.copied) && added.equals(that.added);
+    }
+
     public long copiedLength() {
         return copied.stream().mapToLong(Slice::length).sum();
     }

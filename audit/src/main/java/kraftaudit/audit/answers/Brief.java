@@ -106,7 +106,7 @@ record Brief(ClusterAnswers answers, ClusterReport report, Recovery recovery, Tr
                 + (count == 1 ? "metadata record" : Names.count(count, "metadata record")))));
         history().main().filter(main -> !main.undecidedBeforeGaps().isEmpty())
             .ifPresent(main -> doubts.add(unproven(Undecided.beforeGaps(main) + " in the metadata log")));
-        if (!doubts.isEmpty() && StoppedAnswer.of(history()).isPresent()) {
+        if (!doubts.isEmpty() && StoppedAnswer.of(report.analysis()).isPresent()) {
             doubts.add("If all nodes were stopped when you copied the files, repeat the audit with --stopped. The audit may "
                 + "then be able to prove that those records were committed.");
         }

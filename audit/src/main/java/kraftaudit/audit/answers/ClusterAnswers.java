@@ -69,7 +69,7 @@ public record ClusterAnswers(String clusterId, int copies, CommittedVoters commi
         RecoverFrom from = RecoverFrom.of(history, recovery, whole.clusters().stream().map(ClusterReport::cluster).toList(),
             nodes::brief);
         Readiness kip1262 = Readiness.of(CheckedLog.undated(report));
-        Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(history), nodes::brief);
+        Undecided records = Undecided.of(history, last, recovery, StoppedAnswer.of(report.analysis()), nodes::brief);
         Undecided undecided = records.with(undecidedRules,
             report.findings().stream().anyMatch(finding -> Unread.isLogEnd(finding, history)));
         return new ClusterAnswers(report.clusterId(), history.copies().size(), voters, last, from, report.leaders(), kip1262,

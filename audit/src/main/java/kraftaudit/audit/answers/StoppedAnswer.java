@@ -2,6 +2,7 @@ package kraftaudit.audit.answers;
 
 import java.util.List;
 import java.util.Optional;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
@@ -17,6 +18,14 @@ import kraftaudit.replay.Status;
 public record StoppedAnswer(long provenEnd, long provenEndThen, List<Transition> decided) {
     public StoppedAnswer {
         decided = List.copyOf(decided);
+    }
+
+    private record Once(Optional<StoppedAnswer> answer) {
+    }
+
+    /** Replays the cluster only once, however often it is asked. */
+    static Optional<StoppedAnswer> of(Analysis analysis) {
+        return analysis.derived(Once.class, known -> new Once(of(known.cluster()))).answer();
     }
 
     /** The answer for a cluster; empty if {@code --stopped} was given or would decide nothing. */

@@ -40,16 +40,26 @@ public final class BatchEncoder {
 
     /** A batch of NoOp records, which change nothing. */
     public static byte[] noOps(long baseOffset, int count, int epoch, long timestamp) {
-        return data(baseOffset, Collections.nCopies(count, NO_OP), epoch, timestamp);
+        Bytes records = count == MOST_IN_BATCH ? FullBatch.OF_NO_OPS : records(Collections.nCopies(count, NO_OP));
+        return batch(baseOffset, count, epoch, timestamp, (short) 0, records);
+    }
+
+    /** A recovery can add thousands of such batches, which differ only in their headers. */
+    private static final class FullBatch {
+        static final Bytes OF_NO_OPS = records(Collections.nCopies(MOST_IN_BATCH, NO_OP));
     }
 
     /** A batch of metadata records. */
     private static byte[] data(long baseOffset, List<byte[]> values, int epoch, long timestamp) {
+        return batch(baseOffset, values.size(), epoch, timestamp, (short) 0, records(values));
+    }
+
+    private static Bytes records(List<byte[]> values) {
         Bytes records = new Bytes();
         for (int i = 0; i < values.size(); i++) {
             records.record(i, null, values.get(i));
         }
-        return batch(baseOffset, values.size(), epoch, timestamp, (short) 0, records);
+        return records;
     }
 
     public static byte[] abortTransaction() {

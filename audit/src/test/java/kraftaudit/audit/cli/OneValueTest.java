@@ -49,9 +49,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A fact has the same value in every command, in the case folder and in the window, for every capture and sample. */
 class OneValueTest {
-    @TempDir
-    private static Path work;
-
     static Stream<String> captures() throws IOException {
         List<String> captures = new ArrayList<>();
         Stream.concat(Samples.names().stream(), Captures.names().stream())
@@ -86,8 +83,13 @@ class OneValueTest {
 
     @ParameterizedTest
     @MethodSource("captures")
-    void allOutputsAgree(String capture) throws Exception {
-        Path folder = Files.createTempDirectory(work, "capture").resolve("case");
+    void allOutputsAgree(String given, @TempDir Path work) throws Exception {
+        String capture = given;
+        if (given.endsWith(".tar.xz")) {
+            capture = work.resolve("capture").toString();
+            Captures.unpack(Path.of(given), Files.createDirectory(Path.of(capture)));
+        }
+        Path folder = work.resolve("case");
         Ran audited = Ran.run("audit", "--output", folder.toString(), capture);
         if (!Files.exists(folder)) {
             assertHas(audited.out() + audited.err(), "text logs");
@@ -109,7 +111,7 @@ class OneValueTest {
             assertSameDisk(diagnosis, incidents);
         }
         assertSameStates(diagnoses, logs);
-        assertSameFailures(diagnoses, Ran.run("incidents", capture).flat());
+        assertSameFailures(diagnoses, capture);
         if (!logs.isMissingNode()) {
             assertSameDroppedOffsets(audit.get("diagnoses") + " " + incidents + Ran.run("partitions", capture).flat(), logs);
         }
@@ -217,12 +219,15 @@ class OneValueTest {
     }
 
     /** A kill, a freeze or a cut that a diagnosis dates has the same time in {@code incidents}. */
-    private static void assertSameFailures(List<JsonNode> diagnoses, String incidents) {
+    private static void assertSameFailures(List<JsonNode> diagnoses, String capture) {
         Pattern dated = Pattern.compile("At (\\S+ \\S+), \\w+ \\d+ (?:was killed|froze|was cut off)"
             + "|(?:(?:was|were) killed|froze(?: for [^,.]+)?|was cut off) at (\\S+ \\S+Z)");
-        for (JsonNode diagnosis : diagnoses) {
-            dated.matcher(diagnosis.get("summary").asText() + " " + diagnosis.get("cause").asText()).results()
-                .forEach(found -> assertHas(incidents, Objects.requireNonNullElse(found.group(1), found.group(2))));
+        List<String> times = diagnoses.stream()
+            .flatMap(one -> dated.matcher(one.get("summary").asText() + " " + one.get("cause").asText()).results())
+            .map(found -> Objects.requireNonNullElse(found.group(1), found.group(2))).toList();
+        if (!times.isEmpty()) {
+            String incidents = Ran.run("incidents", capture).flat();
+            times.forEach(time -> assertHas(incidents, time));
         }
     }
 
