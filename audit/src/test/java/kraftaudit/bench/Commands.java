@@ -41,6 +41,7 @@ public final class Commands {
         commands.run(List.of(commands.launcher, "--version"));
         switch (args[0]) {
             case "start" -> commands.start();
+            case "targets" -> commands.targets(System.getenv("BASELINE"));
             case "audit" -> commands.audit();
             case "week" -> commands.week();
             case "week-logs" -> commands.weekWithLogs();
@@ -68,6 +69,27 @@ public final class Commands {
         group.put("kraft-audit audit samples/reconfiguration", List.of(launcher, "audit", sample.toString()));
         group.put("kafka-dump-log on one of its segments", dumpLog(Captures.segments(sample.resolve("node1")).get(0), true));
         print(group, "kafka-dump-log on one of its segments");
+    }
+
+    /** @param baseline the launcher of an earlier build */
+    private void targets(String baseline) throws IOException, InterruptedException {
+        beside(baseline, Samples.folder("lost-voter-change"), 4 * rounds);
+        beside(baseline, captures.week("usual"), 3 * rounds);
+        beside(baseline, captures.week("large"), 2 * rounds);
+        beside(baseline, PartitionFolders.written(captures.folder(), 40_000).resolve("with"), rounds);
+        String log = TextLogSpeed.written(Path.of("audit/src/test/logs"), captures.folder(), 1).toString();
+        Map<String, List<String>> group = new LinkedHashMap<>();
+        group.put("kraft-audit logs, 1 GiB, -Xmx256m", List.of("env", "JDK_JAVA_OPTIONS=-Xmx256m", launcher, "logs", log));
+        group.put("sha256sum", List.of("sha256sum", log));
+        print(group, "sha256sum");
+        weekWithLogs();
+    }
+
+    private void beside(String baseline, Path capture, int times) throws IOException, InterruptedException {
+        Map<String, List<String>> group = new LinkedHashMap<>();
+        group.put("kraft-audit audit " + capture.getFileName() + ", -Xmx1g", ours(capture, "-Xmx1g"));
+        group.put("the baseline", List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", baseline, "audit", capture.toString()));
+        new Commands(kafka, captures, times).print(group, "the baseline");
     }
 
     private void audit() throws IOException, InterruptedException {

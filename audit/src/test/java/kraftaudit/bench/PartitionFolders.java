@@ -35,10 +35,7 @@ public final class PartitionFolders {
     /** @param args a folder for the captures, the rounds, and the command that starts the product */
     public static void main(String[] args) throws IOException, InterruptedException {
         for (int count : List.of(4_000, 40_000)) {
-            Path folder = Path.of(args[0], "folders-" + count);
-            if (!Files.exists(folder.resolve("without"))) {
-                write(folder, count);
-            }
+            Path folder = written(Path.of(args[0]), count);
             Map<String, List<Double>> seconds = new TreeMap<>();
             for (int round = 0; round < Integer.parseInt(args[1]); round++) {
                 for (String run : List.of("audit without", "audit with", "disk with")) {
@@ -58,6 +55,15 @@ public final class PartitionFolders {
             System.out.printf(Locale.ROOT, "8 offset checkpoints of %d lines with -Xmx128m: audit %.2f s%n", lines,
                 seconds(args, "-Xmx128m", 1, "audit", folder));
         }
+    }
+
+    /** The broker with its partition folders is in {@code with}, and without them in {@code without}. */
+    static Path written(Path captures, int count) throws IOException {
+        Path folder = captures.resolve("folders-" + count);
+        if (!Files.exists(folder.resolve("without"))) {
+            write(folder, count);
+        }
+        return folder;
     }
 
     private static double seconds(String[] args, String javaOptions, int highestCode, String command, Path capture)

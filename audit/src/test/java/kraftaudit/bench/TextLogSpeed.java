@@ -29,10 +29,7 @@ public final class TextLogSpeed {
     /** @param args the folder of the tests' logs, a folder for the input, the rounds, and the command that starts the product */
     public static void main(String[] args) throws IOException, InterruptedException {
         for (int gibibytes : List.of(1, 10)) {
-            Path file = Path.of(args[1], "text-log-" + gibibytes, "server.log");
-            if (!Files.exists(file) || Files.size(file) < (long) gibibytes << 30) {
-                write(Path.of(args[0], REAL), file, (long) gibibytes << 30);
-            }
+            Path file = written(Path.of(args[0]), Path.of(args[1]), gibibytes);
             List<String> logs = Stream.concat(Stream.of(args).skip(3), Stream.of("logs", file.toString())).toList();
             List<Double> own = new ArrayList<>();
             List<Double> hashing = new ArrayList<>();
@@ -43,6 +40,14 @@ public final class TextLogSpeed {
             System.out.printf(Locale.ROOT, "%d GiB of server.log: logs %.1f s with -Xmx256m, sha256sum %.1f s%n", gibibytes,
                 Measured.median(own), Measured.median(hashing));
         }
+    }
+
+    static Path written(Path testLogs, Path captures, int gibibytes) throws IOException {
+        Path file = captures.resolve("text-log-" + gibibytes).resolve("server.log");
+        if (!Files.exists(file) || Files.size(file) < (long) gibibytes << 30) {
+            write(testLogs.resolve(REAL), file, (long) gibibytes << 30);
+        }
+        return file;
     }
 
     private static double seconds(List<String> command) throws IOException, InterruptedException {

@@ -12,9 +12,9 @@ import kraftaudit.replay.ReplayOptions;
 /** Says whether the nodes were running or stopped when they were copied, as the two flags do. It holds for one tab. */
 final class StoppedSwitch extends HBox {
     private final ToggleButton running = button("Running", "left-pill", WindowServices.RUNNING,
-        "The cluster was running when it was copied, so unequal replicas are no sign of a crash (--running)");
+        "The cluster was running when you copied it. Differences between replicas then do not suggest a crash (--running).");
     private final ToggleButton stopped = button("Stopped", "right-pill", WindowServices.STOPPED,
-        "Every node was stopped when it was copied, so the plan treats all as down and more can be proven (--stopped)");
+        "All nodes were stopped when you copied them. The plan treats them as down, and the audit can prove more (--stopped).");
     private Optional<CaptureTab> tab = Optional.empty();
 
     StoppedSwitch() {

@@ -86,7 +86,7 @@ final class PageOneHtml {
             limited(facts(0));
         }
         page.open("div", "spare").open("p", "small")
-            .link("#table", "The full table of committed voters is on a later page.").close("p");
+            .link("#table", "Committed voters at every high watermark (the full table is on a later page)").close("p");
         if (single) {
             page.open("div");
             HistoryHtml.lines(page, latest(QuorumLines.all(clusters.get(0).table())));

@@ -128,7 +128,7 @@ final class HealthRules {
         }
         boolean partOfOther = first.type() == Episode.Type.VOTER_DOWN && incident.type() != Incident.Type.VOTERS_BEHIND;
         return (partOfOther ? IncidentWords.voters(incident) : IncidentWords.trigger(incident))
-            + (lasts ? "; it lasts when the log ends" : "");
+            + (lasts ? "; this is not over when the log ends" : "");
     }
 
     /** @param needsStart whether the rule needs the state of partitions before their first record */

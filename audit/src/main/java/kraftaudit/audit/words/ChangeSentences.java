@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
+import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Difference;
 import kraftaudit.replay.state.Kind;
 import kraftaudit.replay.state.Value;
@@ -31,7 +32,9 @@ public final class ChangeSentences {
                 + (change.action() == Action.CHANGED ? "deleted and created again" : change.action());
             case PARTITION -> "partition " + name + (change.action() == Action.CHANGED ? ": " : " ")
                 + PartitionSentences.of(change);
-            case CONFIG, QUOTA -> (change.entity().kind() == Kind.QUOTA ? "quota of " : "") + name + ": " + differences(change);
+            case CONFIG -> (name.equals(ConfigResource.ALL_BROKERS.toString()) ? "all brokers" : name) + ": "
+                + differences(change);
+            case QUOTA -> "quota of " + name + ": " + differences(change);
             case ACL -> "ACL " + (change.action() == Action.DELETED ? "removed from " : "added to ") + name + ": "
                 + each(change, rule -> rule.attribute() + " " + (rule.after().isGiven() ? rule.after() : rule.before()));
             case USER -> "user " + name + ": " + each(change,

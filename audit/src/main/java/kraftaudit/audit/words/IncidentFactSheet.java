@@ -32,9 +32,11 @@ public final class IncidentFactSheet {
                 + ". Kafka marks that as unclean; only what the crash kept from reaching the disk can be lost"));
         }
         String lasted = TimeWords.lasted(incident.lasted()) + (IncidentParts.isIntermittent(incident) ? " (on and off)" : "");
+        // A single record, such as a new registration, does not show how long the node was away.
+        String after = incident.lasted() == 0 ? ""
+            : ", after " + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted;
         facts.add(incident.lasts() ? List.of("Not over", "it had lasted " + lasted + " by the end of the log")
-            : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + ", after "
-            + (IncidentWords.mayBeLonger(incident) ? "at least " : "") + lasted + ": "
+            : List.of("Ended", TimeWords.second(incident.until().timestamp(), from.timestamp()) + after + ": "
             + IncidentWords.end(incident)));
         List<String> before = new ArrayList<>(IncidentWords.before(incident, most));
         if (incident.before().size() > most) {

@@ -228,7 +228,7 @@ public final class IncidentWords {
 
     private static String end(Incident incident, Naming naming) {
         if (incident.lasts()) {
-            return "it lasts when the log ends";
+            return "it is not over when the log ends";
         }
         List<Episode> worst = Stream.of(Episode.Type.OFFLINE, Episode.Type.BROKER_DOWN, Episode.Type.NO_QUORUM_LEADER)
             .map(incident::of).filter(some -> !some.isEmpty()).findFirst().orElse(incident.episodes());

@@ -72,7 +72,7 @@ final class Intent {
             && brokers.stream().noneMatch(down -> down.node() == restart.node());
     }
 
-    /** The stops of a group that are no part of its planned work, each with what followed from it. */
+    /** Finds the stops in a group that were not planned. Each comes with the episodes that it caused. */
     List<EpisodeGroup> abruptIn(EpisodeGroup group) {
         // A handover can be slow. If other controllers restart in turn, only a text log can show that it was none.
         boolean controllersRoll = isOneAfterAnother(Episode.only(Episode.Type.CONTROLLER_RESTART, group.episodes()));

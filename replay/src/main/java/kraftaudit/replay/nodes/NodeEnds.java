@@ -163,8 +163,8 @@ public record NodeEnds(QuorumAtEnd quorum, Optional<Integer> leader, long endTim
     }
 
     /**
-     * Whether the others wrote on for some milliseconds while it ran and fetched nothing. A text log that is newer than the
-     * metadata log does not show that alone, because it may have been copied later.
+     * Whether the node ran without fetching while the others went on writing for {@code patience} milliseconds. A text log that
+     * ends after the metadata log is not enough to show this, because it may have been copied later.
      */
     private boolean isStuck(NodeSigns copy, Optional<KafkaProcess> newest, long patience) {
         long ranUntil = copy.has(Sign.SEEN_RUNNING) ? copy.lastNote() : -1;

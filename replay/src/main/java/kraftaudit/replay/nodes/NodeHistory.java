@@ -87,7 +87,7 @@ public record NodeHistory(int id, List<Absence> absences, Optional<Absence> last
             .orElse(new Blame(CauseKind.NOT_SHOWN, List.of(id)));
     }
 
-    /** Whether an incident says that its metadata log ends before that of the other voters. */
+    /** Whether this voter is reported as still behind, because its metadata log ends before those of the others. */
     boolean isMissedAsVoter() {
         return absences.stream().anyMatch(absence -> absence.lasts() && absence.notice().type() == Notice.Type.VOTER_BEHIND);
     }
