@@ -3,6 +3,7 @@ package kraftaudit.replay.nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kraftaudit.replay.cluster.FailedCalls;
@@ -91,21 +92,22 @@ public record WrongAddress(int node, KafkaProcess process, Optional<LogTime> cor
      * the node started afterwards.
      */
     public static Optional<LogEvent> calledBy(KafkaProcess process, NodeLog log) {
-        return callsElsewhere(process, log, log.processes().stream()
+        return callsElsewhere(process, log, () -> log.processes().stream()
             .filter(later -> later.first().compareTo(process.first()) > 0 && later.ready().isPresent()).findFirst());
     }
 
     /** The same, compared with the last process that finished starting. */
     static Optional<LogEvent> changedBy(KafkaProcess process, NodeLog log) {
-        return callsElsewhere(process, log, Ends.lastServing(log.processes(), process.first().millis()));
+        return callsElsewhere(process, log, () -> Ends.lastServing(log.processes(), process.first().millis()));
     }
 
-    private static Optional<LogEvent> callsElsewhere(KafkaProcess process, NodeLog log, Optional<KafkaProcess> working) {
-        List<String> voters = working.flatMap(KafkaProcess::settings).map(settings -> settings.list("controller.quorum.voters"))
-            .orElse(List.of());
-        if (!process.startSeen() || process.ready().isPresent() || voters.isEmpty()) {
+    private static Optional<LogEvent> callsElsewhere(KafkaProcess process, NodeLog log,
+        Supplier<Optional<KafkaProcess>> working) {
+        if (!process.startSeen() || process.ready().isPresent()) {
             return Optional.empty();
         }
+        List<String> voters = working.get().flatMap(KafkaProcess::settings)
+            .map(settings -> settings.list("controller.quorum.voters")).orElse(List.of());
         return log.events().stream().filter(event -> event.is("NODE_UNREACHABLE"))
             .filter(event -> event.first().compareTo(process.first()) >= 0 && event.last().compareTo(process.last()) <= 0)
             .filter(event -> voters.stream().anyMatch(voter -> missed(event, voter))).findFirst();
