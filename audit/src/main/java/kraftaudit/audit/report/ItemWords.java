@@ -17,8 +17,9 @@ final class ItemWords {
     }
 
     static String sentence(Lane lane, Item item) {
-        if (item.kind().isFinding()) {
-            return finding(item);
+        if (item.fact() instanceof Fact.Found found) {
+            String place = item.locator().isEmpty() ? "" : " at " + item.locator().text();
+            return capital(item.kind().words()) + ": " + found.message() + ". [" + found.rule() + place + "]";
         } else if (item.kind() == Kind.UNPROVEN) {
             return item.offsetTo() - item.offsetFrom() == 1 ? "The record at offset " + item.offsetFrom() + " is not proven."
                 : "The records at offsets " + item.offsetFrom() + " to " + (item.offsetTo() - 1) + " are not proven.";
@@ -33,13 +34,6 @@ final class ItemWords {
         }
         String open = statement.endsWith(")") ? statement.substring(0, statement.length() - 1) + "; " : statement + " (";
         return open + String.join("; ", remarks) + ").";
-    }
-
-    /** The label begins with the id of the rule, which goes to the end as on the first screen. */
-    private static String finding(Item item) {
-        String[] ruleAndMessage = item.label().split(" ", 2);
-        String place = item.locator().isEmpty() ? "" : " at " + item.locator().text();
-        return capital(item.kind().words()) + ": " + ruleAndMessage[1] + ". [" + ruleAndMessage[0] + place + "]";
     }
 
     private static String statement(Lane lane, Item item) {

@@ -48,4 +48,8 @@ public sealed interface Fact {
     /** How many partitions have the trouble that the kind of the item names. */
     record Partitions(int count) implements Fact {
     }
+
+    /** What a rule has found. */
+    record Found(String rule, String message) implements Fact {
+    }
 }

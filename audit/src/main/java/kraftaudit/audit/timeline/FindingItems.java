@@ -46,7 +46,7 @@ public final class FindingItems {
         long from = Math.max(-1, Math.min(offset, Long.MAX_VALUE - 1));
         return new Item(Kind.ofSeverity(finding.severity().word()), from, from < 0 ? -1 : from + 1, time,
             time, finding.ruleId().equals(LOST_CHANGE) ? Optional.of(Status.LOST) : Optional.empty(),
-            finding.ruleId() + " " + message, locator);
+            finding.ruleId() + " " + message, locator).with(new Fact.Found(finding.ruleId(), message));
     }
 
     /**
@@ -60,7 +60,8 @@ public final class FindingItems {
             return finding;
         }
         long next = (long) clock.offsetAt(time) + (time < clock.first() ? 0 : 1);
-        return new Item(finding.kind(), next, next, time, time, finding.status(), finding.label(), finding.locator());
+        return new Item(finding.kind(), next, next, time, time, finding.status(), finding.label(), finding.locator())
+            .with(finding.fact());
     }
 
     /**

@@ -70,7 +70,7 @@ class AdviceTest {
 
     /** "What happened at 02:13?" The voter change was written at 20:06:59.341, on a branch that was lost. */
     @ParameterizedTest
-    @CsvSource({"timeline, V10 the voter change at offset 54 was lost", "audit, V10 the voter change at offset 54 was lost",
+    @CsvSource({"timeline, the voter change at offset 54 was lost", "audit, the voter change at offset 54 was lost",
         "dump, 54 @4651+221 KRAFT_VOTERS"})
     void whatHappenedAtATime(String command, String expected) {
         String sample = Samples.folder("lost-voter-change").toString();
