@@ -11,6 +11,7 @@ import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.timeline.Group;
 import kraftaudit.audit.timeline.Kind;
 import kraftaudit.audit.timeline.Lane;
 import kraftaudit.audit.timeline.Layout;
@@ -98,6 +99,9 @@ class AnswersTest {
         opened.open("emergencies/power-loss.tar.xz");
         assertEquals(List.of("broker 1", "broker 2", "broker 3"), redBars().stream().map(bar -> bar.split(":")[0]).toList());
         assertTrue(spans("voters").contains("high watermarks 194 to 220: {1, 3}"), spans("voters").toString());
+        List<Group> groups = opened.model().layout().get().lines().stream().filter(line -> line.row().isEmpty())
+            .map(Layout.Line::group).toList();
+        assertEquals(List.of(Group.CLUSTER, Group.VOTERS), groups.subList(0, 2), "the single voters are open, below the brokers");
     }
 
     @Test

@@ -46,7 +46,7 @@ public final class QuorumSentences {
     public String period() {
         if (examined.isEmpty()) {
             return cluster.period().map(period -> English.sentences(List.of(period.given().strip())) + ". ").orElse("")
-                + "The copies hold no record of it.";
+                + (isAllBeforeCluster() ? "That is before the cluster's first record." : "The copies hold no record of it.");
         }
         long from = rows.get(0).from();
         long until = rows.get(rows.size() - 1).until();
@@ -75,6 +75,10 @@ public final class QuorumSentences {
     /** A cluster that came from ZooKeeper is older than its first record. */
     private boolean isBeforeCluster(QuorumRow row) {
         return row.place() == Place.BEFORE_CLUSTER && cluster.report().analysis().migration().isEmpty();
+    }
+
+    private boolean isAllBeforeCluster() {
+        return rows.size() == 1 && isBeforeCluster(rows.get(0));
     }
 
     private static long duration(List<QuorumRow> rows) {
@@ -118,7 +122,8 @@ public final class QuorumSentences {
     public String voters() {
         List<QuorumRow> known = where(facts -> facts.voters().votersAreKnown());
         if (known.isEmpty()) {
-            return "The copies do not prove who the voters were.";
+            return isAllBeforeCluster() ? "The period ends before the cluster's first record."
+                : "The copies do not prove who the voters were.";
         }
         List<QuorumRow> changes = new ArrayList<>();
         for (QuorumRow row : known) {
@@ -129,7 +134,7 @@ public final class QuorumSentences {
         QuorumRow last = changes.get(changes.size() - 1);
         String text = changes.size() == 1 ? nodes(last) + (known.size() == examined.size() ? ", at every examined moment." : ".")
             : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
-                + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ", as the table shows.";
+                + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
         boolean isStatic = latest.span().status().isEmpty();
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();

@@ -53,7 +53,7 @@ public final class CompareText {
         page.line(0, 2, Words.cluster(cluster) + ": "
             + English.count(cluster.copies().size(), "copy")
             + ", " + histories(cluster)
-            + (cluster.conflict() ? ", and proofs that exclude each other" : ""));
+            + (cluster.conflict() ? ". The branches contradict each other, yet each has committed records." : ""));
         AnswersText.answer(page, RecoverFrom.of(cluster, comparison.recovery(), all));
         if (all.stream().allMatch(old -> Reformatted.of(old, cluster).isEmpty())) {
             RecoveryText.render(page, comparison);

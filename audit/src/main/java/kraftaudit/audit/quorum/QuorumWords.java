@@ -156,10 +156,14 @@ public final class QuorumWords {
         return span.voters().map(set -> set.ids().isEmpty() ? "none" : English.list(List.copyOf(set.ids()))).orElse("unknown");
     }
 
+    private static String withoutRecords(QuorumRow row) {
+        return row.place() == QuorumRow.Place.BEFORE_CLUSTER ? "no log yet" : "not examined";
+    }
+
     /** What shows that the voters of a row were committed. */
     static String proof(QuorumRow row) {
         if (row.facts().isEmpty()) {
-            return "not examined";
+            return withoutRecords(row);
         }
         VoterAnswer answer = row.facts().get().voters();
         String condition = answer.reached() == Status.PROVEN ? "" : ", if reached";
@@ -198,7 +202,7 @@ public final class QuorumWords {
         return switch (row.clusterIdResult()) {
             case PASS -> "passes";
             case NOT_APPLICABLE -> "not applicable";
-            case UNDECIDED -> row.facts().isEmpty() ? "not examined" : "undecided";
+            case UNDECIDED -> row.facts().isEmpty() ? withoutRecords(row) : "undecided";
             case FAIL -> switch (row.facts().orElseThrow().check()) {
                 case MISSING -> "FAILS: missing";
                 case DIFFERS -> row.lacksIdOfVoter() ? "FAILS M15" : "FAILS: differs";

@@ -18,6 +18,7 @@ import kraftaudit.audit.answers.NodeState;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.Split;
 import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -51,6 +52,9 @@ public final class DescribeText {
         if (described.answers().isEmpty()) {
             page.line(0, 2, Words.cluster(cluster) + ": no copy holds a log or a checkpoint, so nothing can be described");
         }
+        if (part == Part.BOTH) {
+            Split.all(cluster).forEach(split -> page.line(0, 2, split.sentence()).blank());
+        }
         boolean first = true;
         for (Description answer : described.answers()) {
             if (!first) {
@@ -60,6 +64,9 @@ public final class DescribeText {
             if (several || described.answers().size() > 1) {
                 page.line(0, 2, Words.cluster(cluster) + ", " + QuorumWords.whose(cluster, branch(cluster, answer)));
                 page.blank();
+            }
+            if (part == Part.BOTH) {
+                lead(page, described, answer);
             }
             if (part != Part.REPLICATION) {
                 status(page, described, answer);
@@ -89,6 +96,37 @@ public final class DescribeText {
     private static Branch branch(CaptureHistory cluster, Description answer) {
         return cluster.branches().stream().filter(branch -> BranchName.of(branch).equals(answer.branch())).findFirst()
             .orElseThrow();
+    }
+
+    /** The answer in a sentence or two, before Kafka's layout. */
+    private static void lead(Page page, Described described, Description answer) {
+        Optional<String> voters = votersInWords(described, answer);
+        if (voters.isEmpty() || answer.committed() instanceof Description.Empty) {
+            CommittedVoters last = CommittedVoters.of(described.cluster());
+            if (answer.asked().isEmpty() && !last.ids().isEmpty()) {
+                page.line(0, 2, "The last known committed voters are " + last.answer() + " (" + last.reason() + ").").blank();
+            }
+            return;
+        }
+        String when = described.ofTime() ? "At that time" : "At high watermark " + Names.number(answer.highWatermark());
+        Description.Bounds bounds = answer.bounds();
+        String later = bounds.durableVoters().filter(span -> answer.asked().isEmpty() && span.from() > answer.highWatermark())
+            .map(span -> " The later change to " + QuorumWords.voters(span) + " can no longer be lost, but the files do not "
+                + "show when it took effect.").orElse("");
+        page.line(0, 2, when + ", the committed voters were " + voters.get() + "." + later).blank();
+    }
+
+    private static Optional<String> votersInWords(Described described, Description answer) {
+        Watermarks watermarks = new Watermarks(described.cluster(), branch(described.cluster(), answer));
+        Optional<String> then = then(described, answer).map(QuorumWords::answer);
+        return watermarks.atOrOnMain(answer.highWatermark())
+            .map(at -> then.orElseGet(() -> QuorumWords.answer(at)) + source(at.span()));
+    }
+
+    /** Empty unless a time was asked for. */
+    private static Optional<AnswerThen> then(Described described, Description answer) {
+        return !described.ofTime() ? Optional.empty()
+            : new Watermarks(described.cluster(), branch(described.cluster(), answer)).whileLogEndedAt(answer.highWatermark());
     }
 
     // ---- --status ----
@@ -192,11 +230,9 @@ public final class DescribeText {
 
     private static void basis(Page page, Description answer, Described described) {
         page.heading("What this rests on");
-        Watermarks watermarks = new Watermarks(described.cluster(), branch(described.cluster(), answer));
-        Optional<AnswerThen> then = described.ofTime() ? watermarks.whileLogEndedAt(answer.highWatermark()) : Optional.empty();
-        then.ifPresentOrElse(known -> page.line(2, 6, QuorumWords.bounds(known)), () -> highWatermark(page, answer));
-        committed(page, answer, watermarks.atOrOnMain(answer.highWatermark())
-            .map(at -> then.map(QuorumWords::answer).orElseGet(() -> QuorumWords.answer(at)) + source(at.span())));
+        then(described, answer).ifPresentOrElse(known -> page.line(2, 6, QuorumWords.bounds(known)),
+            () -> highWatermark(page, answer));
+        committed(page, answer, votersInWords(described, answer));
         page.line(2, 6, "Current voters: " + answer.current().voters().map(set -> English.list(List.copyOf(set.ids())))
             .orElse(UNKNOWN) + " (" + answer.current().source() + ")" + answer.pendingDifference().filter(d -> !d.isEmpty())
             .map(d -> ". A change was in progress: " + d.text() + ".").orElse(""));
@@ -222,7 +258,11 @@ public final class DescribeText {
         } else {
             page.line(2, 6, "The files do not prove that the high watermark reached " + h + ". This is the answer if it did.");
         }
-        shownFor(answer).forEach(p -> page.line(6, 8, p.kind() + ": " + ProofText.shownBy(p)));
+        shownFor(answer).forEach(proof -> evidence(page, proof));
+    }
+
+    private static void evidence(Page page, Proof proof) {
+        page.line(6, 8, "Shown by " + ProofText.shownBy(proof) + ". [" + proof.kind() + "]");
     }
 
     private static void committed(Page page, Description answer, Optional<String> voters) {
@@ -251,7 +291,7 @@ public final class DescribeText {
             page.line(2, 6, "The records below " + Names.number(bounds.durableEnd()) + " can no longer be lost."
                 + bounds.durableVoters().map(span -> " The voters there are " + QuorumWords.voters(span) + ".").orElse(""));
             bounds.durableProofs().stream().filter(p -> !shownFor(answer).contains(p))
-                .forEach(p -> page.line(6, 8, p.kind() + ": " + ProofText.shownBy(p)));
+                .forEach(proof -> evidence(page, proof));
         }
     }
 

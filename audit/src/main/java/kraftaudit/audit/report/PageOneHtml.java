@@ -85,8 +85,8 @@ final class PageOneHtml {
         if (single) {
             limited(facts(0));
         }
-        page.open("div", "spare").open("p", "small")
-            .link("#table", "Committed voters at every high watermark (the full table is on a later page)").close("p");
+        page.open("div", "spare").open("p", "small").link("#table", single ? "Committed voters at every high watermark (the "
+            + "full table is on a later page)" : "The tables of committed voters are on the next pages.").close("p");
         if (single) {
             page.open("div");
             HistoryHtml.lines(page, latest(QuorumLines.all(clusters.get(0).table())));
@@ -144,7 +144,7 @@ final class PageOneHtml {
     private List<Entry> checksOfEach() {
         List<Entry> entries = new ArrayList<>();
         clusters.stream().sorted(Comparator.comparing(cluster -> !fails(cluster))).limit(CLUSTERS)
-            .forEach(cluster -> entries.add(new Entry("Cluster", name(cluster.report()) + ". " + CLUSTER_ID + ": "
+            .forEach(cluster -> entries.add(new Entry("Cluster", nameAmongOthers(cluster.report()) + ". " + CLUSTER_ID + ": "
                 + ClusterIdWords.result(cluster.table()) + ". " + VOTERS + ": " + new QuorumSentences(cluster).voters(), 4,
                 false)));
         if (clusters.size() > 1) {
@@ -153,6 +153,13 @@ final class PageOneHtml {
                 true));
         }
         return entries;
+    }
+
+    /** Two histories can have the same cluster id. */
+    private String nameAmongOthers(ClusterReport cluster) {
+        boolean shared = clusters.stream().filter(other -> name(other.report()).equals(name(cluster))).count() > 1;
+        return !shared ? name(cluster)
+            : name(cluster) + ", as in " + Names.some(cluster.cluster().copies().stream().map(copy -> copy.id().name()));
     }
 
     private static boolean fails(ClusterCase cluster) {

@@ -77,6 +77,7 @@ public final class TimelineText {
         Set<Look> used = EnumSet.noneOf(Look.class);
         page.raw(" ".repeat(NAMES) + " " + Strip.ruler(viewport));
         Group group = Group.FINDINGS;
+        boolean hasBorders = false;
         for (Row row : BrokerLanes.foldedRows(timeline)) {
             if (row.group() == Group.RECORDS) {
                 continue;
@@ -89,9 +90,10 @@ public final class TimelineText {
                 page.raw(row.group().title());
             }
             group = row.group();
+            hasBorders |= strip.indexOf(Strip.NEXT_VALUE) >= 0;
             page.raw(cut(Escape.text(name(row)), NAMES) + " " + Escape.text(strip) + " ");
         }
-        legend(page, used);
+        legend(page, used, hasBorders);
     }
 
     /** The title, with enough detail to tell rows apart. */
@@ -113,13 +115,16 @@ public final class TimelineText {
             : name.substring(0, name.offsetByCodePoints(0, width - 2)) + "..";
     }
 
-    private static void legend(Page page, Set<Look> used) {
+    private static void legend(Page page, Set<Look> used, boolean hasBorders) {
         Map<String, String> words = new LinkedHashMap<>();
         for (Look look : used) {
             boolean epoch = look == Look.EPOCH || look == Look.NEXT_EPOCH;
             words.merge(epoch ? "0-9" : String.valueOf(Strip.sign(look)), epoch ? "last digit of the epoch"
                 : TimelineSvg.words(look),
                 (a, b) -> a.contains(b) ? a : a + "; " + b);
+        }
+        if (hasBorders) {
+            words.put(String.valueOf(Strip.NEXT_VALUE), "the next set of voters or level begins");
         }
         page.blank();
         page.table(2, words.entrySet().stream().map(e -> List.of(e.getKey(), e.getValue())).toList());

@@ -65,6 +65,11 @@ public record Layout(List<Line> lines, double height) {
 
     /** Lays out rows as the user has arranged them. */
     public static Layout of(List<Row> rows, Choice choice) {
+        return of(rows, choice, Comparator.naturalOrder());
+    }
+
+    /** The same, with the groups in another order. */
+    public static Layout of(List<Row> rows, Choice choice, Comparator<Group> groups) {
         List<Line> lines = new ArrayList<>();
         double y = 0;
         for (String key : choice.pinned()) {
@@ -75,7 +80,7 @@ public record Layout(List<Line> lines, double height) {
             }
         }
         List<Row> ordered = new ArrayList<>(rows);
-        ordered.sort(Comparator.comparing(Row::group).thenComparingInt(row -> rank(choice, row)));
+        ordered.sort(Comparator.comparing(Row::group, groups).thenComparingInt(row -> rank(choice, row)));
         Set<Group> closed = EnumSet.noneOf(Group.class);
         Group group = null;
         for (Row row : ordered) {

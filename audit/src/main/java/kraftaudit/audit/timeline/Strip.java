@@ -3,9 +3,14 @@ package kraftaudit.audit.timeline;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws a row in plain characters, for terminals. One pixel of the viewport is one column here. */
 public final class Strip {
+    /** Stands where a set of voters or a level follows another. */
+    public static final char NEXT_VALUE = '|';
+
     private Strip() {
     }
 
@@ -41,10 +46,20 @@ public final class Strip {
         Arrays.fill(cells, from, to, sign);
         boolean says = look == Look.LEVEL || look == Look.CLUSTER_ID || look == Look.VOTERS || look == Look.PENDING
             && item.kind() == Kind.VOTERS;
-        String label = says ? item.label() : "";
-        if (count == 1 && !label.isEmpty() && label.length() + 2 <= to - from) {
-            label.getChars(0, label.length(), cells, from + 1);
+        if (!says) {
+            return;
         }
+        // Without this, a value that has no room for its label would pass for the one before it.
+        if (from > 0 && cells[from - 1] != ' ') {
+            cells[from] = NEXT_VALUE;
+        }
+        Stream.of(item.label(), brief(item)).filter(label -> count == 1 && label.length() + 2 <= to - from).findFirst()
+            .ifPresent(label -> label.getChars(0, label.length(), cells, from + 1));
+    }
+
+    private static String brief(Item item) {
+        return item.fact() instanceof Fact.Voters voters
+            ? voters.ids().stream().map(String::valueOf).collect(Collectors.joining(",")) : "";
     }
 
     /** The character for a look; 0 if it is not drawn. */

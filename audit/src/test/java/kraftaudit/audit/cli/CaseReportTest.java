@@ -139,6 +139,13 @@ class CaseReportTest {
         assertFalse(pageOne.contains("This is proven") || pageOne.contains("No access rule was added"), pageOne);
     }
 
+    @ParameterizedTest
+    @CsvSource({"reconfiguration, true", "migration-5-finalised, false"})
+    void aPeriodBeforeANewClusterSaysSo(String capture, boolean isNew) throws IOException {
+        String pageOne = pageOne(html(capture, "--since", "2020-01-01", "--until", "2020-01-31"));
+        assertEquals(!isNew, pageOne.contains("The copies do not prove"), pageOne);
+    }
+
     /** A cluster that was migrated had a life in ZooKeeper, of which its log shows nothing. */
     @ParameterizedTest
     @CsvSource({"reconfiguration, true", "migration-5-finalised, false"})

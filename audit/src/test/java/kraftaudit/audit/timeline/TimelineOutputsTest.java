@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import kraftaudit.audit.Locator;
 import kraftaudit.audit.report.Json;
@@ -100,6 +101,15 @@ class TimelineOutputsTest {
     void textIsAsReviewed(String sample) throws IOException {
         golden(sample.replace('/', '-') + ".txt",
             TimelineText.render(List.of(SampleTimelines.withoutFindings(sample)), List.of(), Axis.OFFSET, Style.PLAIN));
+    }
+
+    /** The voters are 1, then 1 and 2 for three records, then 1 to 3, then 1 and 2 again. */
+    @Test
+    void aSetOfVotersWithoutRoomForItsLabelIsNotTakenForTheOneBefore() {
+        String strip = TimelineText.render(List.of(SampleTimelines.of("reconfiguration")), List.of(), Axis.OFFSET, Style.PLAIN)
+            .lines().filter(line -> line.startsWith("committed voters")).findFirst().orElseThrow();
+        assertEquals(List.of("1", "", "123", "12"),
+            Stream.of(strip.split("\\|")).skip(1).map(part -> part.replaceAll("[^0-9]", "")).toList());
     }
 
     @Test
