@@ -141,7 +141,7 @@ final class RecoveryText {
     private static String role(Recovery.Role role) {
         return switch (role) {
             case VOTER -> "voter";
-            case OTHER_VOTER -> "not a voter now";
+            case OTHER_VOTER -> "former or unproven voter";
             case OBSERVER -> "observer";
             case UNKNOWN -> "unknown";
         };
