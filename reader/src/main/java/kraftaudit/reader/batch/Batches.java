@@ -67,7 +67,6 @@ public final class Batches {
     private final RecordFrames frames;
     private final BatchSearch search;
     private final DamageFinder damages;
-    private final AlikeRecords alike = new AlikeRecords();
     private final MessageHead head = new MessageHead();
     private final Cursor value = new Cursor();
 
@@ -448,20 +447,13 @@ public final class Batches {
 
     private boolean recordsFill() {
         try {
-            alike.clear();
             for (index = 0; index < count; index++) {
                 readFrame();
-                alike.add(usual ? headAt(valueAt - windowFrom) : AlikeRecords.UNUSUAL, nextRecord);
             }
             return nextRecord == batchEnd;
         } catch (Malformed doesNotFit) {
             return false;
         }
-    }
-
-    /** The frame version, key and version of a usual value in the window, as one number. */
-    private int headAt(int at) {
-        return (window[at] & 0xff) << 16 | (window[at + 1] & 0xff) << 8 | window[at + 2] & 0xff;
     }
 
     /**
@@ -659,20 +651,6 @@ public final class Batches {
         } catch (Malformed | IndexOutOfBoundsException | InternalError other) {
             throw changed(other);
         }
-    }
-
-    /**
-     * In a whole file, skips records that are known to be as usual as the current one and of the same type and version.
-     *
-     * @return how many it has skipped
-     */
-    int passAlike() {
-        int passed = alike.after(index);
-        if (passed > 0) {
-            index += passed;
-            nextRecord = alike.end();
-        }
-        return passed;
     }
 
     /** Reads the frame of the record at {@link #index}. */

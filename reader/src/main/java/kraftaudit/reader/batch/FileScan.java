@@ -212,7 +212,7 @@ final class FileScan {
     private void records() throws IOException {
         while (batches.nextRecord()) {
             if (fast && batches.isUsual() && plainRecords.skips(batches.key(), batches.version())) {
-                plainRecords.count(batches.key(), 1 + batches.passAlike());
+                plainRecords.count(batches.key());
             } else {
                 record(batches.at());
             }

@@ -57,9 +57,9 @@ final class PlainRecords {
             && skipLengths[key * VERSIONS + version] == EventDecoder.ANY_LENGTH;
     }
 
-    /** Counts records of a batch that is not plain as a whole. See {@link #skips}. */
-    void count(int key, int records) {
-        counts[key] += records;
+    /** Counts a record of a batch that is not plain as a whole. See {@link #skips}. */
+    void count(int key) {
+        counts[key]++;
     }
 
     /** Counts {@code more} records that equal the last one taken. */
