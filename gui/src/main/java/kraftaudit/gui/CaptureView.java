@@ -140,20 +140,13 @@ final class CaptureView extends BorderPane implements Links {
         VBox.setVgrow(timeline, Priority.ALWAYS);
         picture.setMinSize(0, 0);
         timeline.setMinSize(0, 0);
-        right = split(Orientation.VERTICAL, TIMELINE, picture, drawer);
-        SplitPane left = split(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.4 : 0.34, findings, summary);
+        right = new ProportionalSplit(Orientation.VERTICAL, TIMELINE, picture, drawer);
+        SplitPane left = new ProportionalSplit(Orientation.VERTICAL, triage.diagnoses().size() > 1 ? 0.4 : 0.34, findings,
+            summary);
         setTop(new VerdictBanner(answers, ofCluster, explorer.table(), cluster.cluster().branches().size() > 1
             || Recovering.recovery(cluster.cluster()).ranking().stream().anyMatch(copy -> copy.lacksProven() > 0)));
-        setCenter(split(Orientation.HORIZONTAL, DIAGNOSES, left, right));
+        setCenter(new ProportionalSplit(Orientation.HORIZONTAL, DIAGNOSES, left, right));
         exploration.readChanges();
-    }
-
-    private static SplitPane split(Orientation orientation, double first, Node... parts) {
-        SplitPane split = new SplitPane(parts);
-        split.setOrientation(orientation);
-        split.setDividerPositions(first);
-        split.setMinSize(0, 0);
-        return split;
     }
 
     private Map<Drawer.Section, Region> pages(ClusterAnswers answers) {

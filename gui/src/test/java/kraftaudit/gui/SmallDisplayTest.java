@@ -84,6 +84,23 @@ class SmallDisplayTest {
         }
     }
 
+    @Test
+    void thePanesKeepTheirSharesWhenTheWindowShrinks() {
+        // The tests share their stage, which would keep the new size.
+        Stage stage = opened.get(Stage::new);
+        Opened large = opened.get(() -> Opened.empty(stage, folder.resolve("large.json"), Rules::check, 1600, 900));
+        try {
+            large.open("split-quorum");
+            Region findings = (Region) large.node("findings");
+            double share = large.get(findings::getWidth) / 1600;
+            large.run(() -> stage.setWidth(1100));
+            large.until(() -> large.window().getWidth() <= 1100 && Math.abs(findings.getWidth() / 1100 - share) < 0.01
+                && findings.localToScene(0, 0).getX() >= 0);
+        } finally {
+            large.run(stage::close);
+        }
+    }
+
     /** The sample adds controllers 2 and 3, and removes 3 again. */
     @Test
     void eachSetOfVotersHasItsColour() {
