@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a report says to do next works when it is pasted into a shell. */
 class AdviceTest {
+    private static final String LOST_CHANGE = "the voter change at offset 54 was lost: adds 4; only on node1, node4; lost to "
+        + "epoch 3, proven by EPOCH_DATA at node3:offset=53. [V10";
+
     @TempDir
     Path folder;
 
@@ -70,8 +73,7 @@ class AdviceTest {
 
     /** "What happened at 02:13?" The voter change was written at 20:06:59.341, on a branch that was lost. */
     @ParameterizedTest
-    @CsvSource({"timeline, the voter change at offset 54 was lost", "audit, the voter change at offset 54 was lost",
-        "dump, 54 @4651+221 KRAFT_VOTERS"})
+    @CsvSource({"timeline, '" + LOST_CHANGE + "'", "audit, '" + LOST_CHANGE + "'", "dump, 54 @4651+221 KRAFT_VOTERS"})
     void whatHappenedAtATime(String command, String expected) {
         String sample = Samples.folder("lost-voter-change").toString();
         for (String at : List.of("20:06:59", "2026-11-29T20:06:59Z", "2026-11-29T21:06:59+01:00", "-54s")) {

@@ -148,7 +148,7 @@ class LoggedTroubleTest {
         assertEquals(494, Ran.run("incidents", "--format", "json", capture).json().at("/clusters/0/incidents/0/causes/0/line")
             .asInt());
         String timeline = Ran.run("timeline", "--since", "02:27:00", "--until", "02:27:20", capture).flat();
-        assertTrue(timeline.matches(".*02:27:02.326Z Irregular: node 2 halted.*H10.*Broker 2 is fenced.*"), timeline);
+        assertTrue(timeline.matches(".*02:27:02.326Z Irregular: node 2 halted[^\\[]*\\[H10.*Broker 2 is fenced.*"), timeline);
         Path out = folder.resolve("case");
         assertEquals(1, Ran.run("audit", "--output", out.toString(), capture).code());
         for (String file : List.of("diagnoses.csv", "incidents.csv", "report.html", "report.txt")) {

@@ -35,9 +35,9 @@ import kraftaudit.replay.Status;
 final class Rows {
     /** Rules about the files of a single copy. */
     private static final Set<Family> OWN = EnumSet.of(Family.F, Family.C, Family.I);
-    /** The rows that are always on top and open, in their order. */
     private static final Comparator<Group> VOTERS_AFTER_CLUSTER = Comparator
         .comparing((Group group) -> group == Group.VOTERS ? Group.CLUSTER : group).thenComparing(group -> group == Group.VOTERS);
+    /** The rows that are always on top and open, in their order. */
     private static final List<Subject.Type> ANSWERS = List.of(Subject.Type.VOTER_SETS, Subject.Type.METADATA_VERSION,
         Subject.Type.CLUSTER_ID);
     /** Names with more letters than this do not fit beside the timeline. */
