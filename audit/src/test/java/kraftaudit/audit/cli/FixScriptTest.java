@@ -96,6 +96,19 @@ class FixScriptTest {
             fix(node, "4");
         }
         assertTrue(fix(2, "6").contains("this controller has the repair"));
+        finishWithANewPlan();
+    }
+
+    @Test
+    void theReceiptsAndBlocksOfAReleasedRepairAreUnderstood() throws Exception {
+        Files.move(folder.resolve("fix"), folder.resolve("unused"));
+        Captures.unpack(Path.of("src/test/resources/released/plan-e2f7e2ac.tar.xz"), folder);
+        fix(2, "4 >> verified.txt");
+        assertTrue(Files.exists(block(2)));
+        finishWithANewPlan();
+    }
+
+    private void finishWithANewPlan() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("released"));
         Ran.run("plan", "--stopped", folder.resolve("nodes").toString(), "--output", folder.resolve("fix").toString());
         repair(1, 2, 3);

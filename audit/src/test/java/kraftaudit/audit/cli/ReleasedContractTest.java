@@ -46,6 +46,7 @@ class ReleasedContractTest {
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-153ded17.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-d8f5ca48.txt")));
         released.addAll(Files.readAllLines(RELEASED.resolve("contract-659087fd.txt")));
+        released.addAll(Files.readAllLines(RELEASED.resolve("contract-e2f7e2ac.txt")));
         Set<String> today = Contract.today(folder);
         assertFalse(released.isEmpty());
         assertEquals(List.of(), released.stream().filter(line -> !today.contains(line)).toList(), "gone or changed");
@@ -108,7 +109,7 @@ class ReleasedContractTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz"})
+    @ValueSource(strings = {"case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz"})
     void aStoredCaseFolderIsVerifiedAgainstItsEvidence(String archive) throws Exception {
         try (Archives archives = new Archives(ArchiveLimits.DEFAULT)) {
             String stored = archives.unpack(RELEASED.resolve(archive)).path().toString();
@@ -127,7 +128,7 @@ class ReleasedContractTest {
 
     /** A program that reads the stored case folder finds the same files, columns and fields in one of today. */
     @ParameterizedTest
-    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz"})
+    @ValueSource(strings = {"case-1.tar.gz", "case-d8f5ca48.tar.gz", "case-659087fd.tar.gz", "case-e2f7e2ac.tar.gz"})
     void aCaseFolderKeepsItsNames(String archive) throws Exception {
         Path today = folder.resolve("case");
         Ran.run("audit", "--output", today.toString(), SAMPLE.toString());
@@ -142,6 +143,15 @@ class ReleasedContractTest {
                 assertEquals(Set.of(), gone, name);
             }
         }
+    }
+
+    @Test
+    void theTableOfBranchesKeepsItsColumnsAndRows() throws Exception {
+        Ran.run("audit", "--output", folder.resolve("case").toString(), Samples.folder("split-quorum").toString());
+        List<String> released = Files.readAllLines(RELEASED.resolve("quorum-branches-e2f7e2ac.csv"));
+        List<String> today = Files.readAllLines(folder.resolve("case/quorum-branches.csv"));
+        assertTrue(today.get(0).startsWith(released.get(0)), today.get(0));
+        assertEquals(released.size(), today.size());
     }
 
     private static Set<String> names(Path file) throws IOException {
