@@ -10,6 +10,7 @@ import kraftaudit.replay.copy.Checkpoints;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.EmptiedVoters;
 
 /**
  * All copies of one cluster, replayed together.
@@ -113,8 +114,14 @@ public record CaptureHistory(List<String> clusterIds, List<CopyHistory> copies, 
             }
         }
         boolean excluded = !conflict
-            && branches.stream().anyMatch(branch -> branch.excludes(offset, epoch) && !isOfOtherQuorum(branch, offset, epoch));
+            && branches.stream().anyMatch(branch -> branch.excludes(offset, epoch) && !isOfOtherQuorum(branch, offset, epoch)
+                && !mayBeForgotten(branch, offset, epoch));
         return excluded ? Status.LOST : Status.UNPROVEN;
+    }
+
+    private boolean mayBeForgotten(Branch excluding, long offset, int epoch) {
+        return copies.stream().filter(copy -> copy.held().epochAt(offset).equals(OptionalInt.of(epoch)))
+            .anyMatch(holder -> !EmptiedVoters.behind(holder, excluding.held(), excluding.state(), copies).isEmpty());
     }
 
     /**

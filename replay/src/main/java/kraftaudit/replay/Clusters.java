@@ -26,6 +26,7 @@ import kraftaudit.reader.identity.MetaProperties;
 import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.copy.LogReading;
+import kraftaudit.replay.traces.StrayElection;
 
 /** Groups log directories into clusters and names them. */
 final class Clusters {
@@ -57,6 +58,10 @@ final class Clusters {
                 if (kinship[i][j] == Kinship.NO_COMMON_OFFSET && (beganApart(logs.get(i), logs.get(j))
                     || cannotFollow(logs.get(i), logs.get(j)) || cannotFollow(logs.get(j), logs.get(i)))) {
                     kinship[i][j] = Kinship.DIFFERENT;
+                }
+                if (kinship[i][j] == Kinship.DIFFERENT && !twoIds
+                    && (StrayElection.yields(logs.get(i), logs.get(j)) || StrayElection.yields(logs.get(j), logs.get(i)))) {
+                    kinship[i][j] = Kinship.SAME;
                 }
                 kinship[j][i] = kinship[i][j];
                 if (kinship[i][j] == Kinship.SAME) {

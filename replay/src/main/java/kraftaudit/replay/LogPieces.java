@@ -10,6 +10,7 @@ import kraftaudit.reader.batch.Sorted;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.StrayElection;
 
 /** Decides which file to read for which offsets of a branch. Together, the copies can hold more than each of them. */
 public final class LogPieces {
@@ -54,21 +55,22 @@ public final class LogPieces {
 
     /** The parts of each run that belong to the copy's log. Batches that are out of place do not. */
     private static void held(CopyHistory copy, List<Piece> into) {
+        long from = StrayElection.isIn(copy) ? 1 : 0;
         for (Scan segment : copy.scan().segments()) {
             for (Region region : segment.regions()) {
-                if (region instanceof Run run) {
-                    held(copy.held(), segment, run, into);
+                if (region instanceof Run run && run.endOffset() > from) {
+                    held(copy.held(), segment, run, Math.max(from, run.baseOffset()), into);
                 }
             }
         }
     }
 
-    private static void held(HeldOffsets line, Scan segment, Run run, List<Piece> into) {
+    private static void held(HeldOffsets line, Scan segment, Run run, long from, List<Piece> into) {
         List<EpochRange> ranges = line.ranges();
         int first = Sorted.first(ranges.size(), i -> ranges.get(i).endOffset() > run.baseOffset());
         for (int i = first; i < ranges.size() && ranges.get(i).baseOffset() < run.endOffset(); i++) {
             if (ranges.get(i).epoch() == run.epoch()) {
-                into.add(new Piece(segment, run, Math.max(run.baseOffset(), ranges.get(i).baseOffset()),
+                into.add(new Piece(segment, run, Math.max(from, ranges.get(i).baseOffset()),
                     Math.min(run.endOffset(), ranges.get(i).endOffset())));
             }
         }

@@ -15,7 +15,10 @@ import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.EpochSpan;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.BatchTimes;
+import kraftaudit.replay.traces.QueuedChange;
 
 /**
  * Proofs that records give for earlier records of the same branch: a leader or a broker could write them only after it had
@@ -29,6 +32,7 @@ final class LogProofs {
     private final BranchRecords branch;
     private final List<EpochRange> gaps;
     private final boolean votersCanBeMissed;
+    private final BatchTimes times;
     private final Map<Integer, EpochSpan> spans = new HashMap<>();
     private final List<Proof> proofs = new ArrayList<>();
 
@@ -36,6 +40,7 @@ final class LogProofs {
         this.branch = branch;
         this.gaps = branch.held().gaps();
         this.votersCanBeMissed = branch.votersCanBeMissed();
+        this.times = new BatchTimes(branch.on());
         for (CopyHistory copy : branch.on()) {
             copy.epochs().forEach(span -> spans.merge(span.epoch(), span, LogProofs::reachingFartherBack));
         }
@@ -134,35 +139,36 @@ final class LogProofs {
             // Records of one batch are appended together, so neither waited for the other.
             return;
         }
-        boolean oneStep = set(earlier.get(earlier.size() - 1)).changeTo(new VoterSet(change.voters())).isOneStep();
-        if (oneStep && heldBetween(last.offset(), change.at().offset())) {
-            List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.NOT_EDITED));
-            if (!onlyFromLast(earlier, change, epoch)) {
-                assumptions.add(Assumption.NO_QUEUED_CHANGE);
-                if (votersCanBeMissed) {
-                    assumptions.add(Assumption.LATEST_VOTERS);
-                }
-            }
-            add(ProofKind.LATER_CHANGE, last.offset() + 1, change.at(), sourced.copy(), assumptions.toArray(Assumption[]::new));
+        VoterChange step = set(earlier.get(earlier.size() - 1)).changeTo(new VoterSet(change.voters()));
+        if (!step.isOneStep() || !heldBetween(last.offset(), change.at().offset())) {
+            return;
         }
+        boolean beforeItLed = epoch.startIsHere() && last.offset() < epoch.firstBatchEnd();
+        boolean fromLast = beforeItLed || onlyFromLast(last, change);
+        // A voter is added to whatever set is the latest when it answers, not to the one that the request was checked against.
+        QueuedChange queued = beforeItLed || fromLast && step.added().isEmpty() ? QueuedChange.RULED_OUT
+            : QueuedChange.between(branch.state().voters(), last.offset(), change.at().offset(), times);
+        if (queued == QueuedChange.TRACED) {
+            return;
+        }
+        List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.NOT_EDITED));
+        if (queued == QueuedChange.POSSIBLE) {
+            assumptions.add(Assumption.NO_QUEUED_CHANGE);
+        }
+        if (votersCanBeMissed && !fromLast) {
+            assumptions.add(Assumption.LATEST_VOTERS);
+        }
+        add(ProofKind.LATER_CHANGE, last.offset() + 1, change.at(), sourced.copy(), assumptions.toArray(Assumption[]::new));
     }
 
     /**
-     * Whether a change can only have been made from the voters record before it, which then was committed when the change was
-     * requested. A record can be queued unseen behind data that its leader has prepared, or the leader can have missed it in
-     * its own log; then the later change was made from an older set. Adding a voter proves nothing, because the voter is
-     * added to whatever set is the latest when it answers. Removing or updating one does, if the result is more than one step
-     * away from all older sets.
+     * Whether a change can only have been made from the voters record before it, because it is more than one step away from all
+     * older sets. A leader uses an older set if that record is still queued, or if it has missed the record in its own log.
      */
-    private boolean onlyFromLast(List<LogState.Sourced> earlier, Event.Voters change, EpochSpan epoch) {
-        RecordAt last = earlier.get(earlier.size() - 1).event().at();
-        if (epoch.startIsHere() && last.offset() < epoch.firstBatchEnd()) {
-            return true;
-        }
+    private boolean onlyFromLast(RecordAt last, Event.Voters change) {
         VoterSet next = new VoterSet(change.voters());
         List<Step<VoterSet>> older = branch.state().voters().within(-1, last.offset());
         return older.size() <= MOST_OLDER_SETS && branch.held().startOffset() == 0 && heldBetween(0, change.at().offset())
-            && set(earlier.get(earlier.size() - 1)).changeTo(next).added().isEmpty()
             && older.stream().flatMap(step -> step.value().stream()).allMatch(set -> set.changeTo(next).steps() > 1);
     }
 

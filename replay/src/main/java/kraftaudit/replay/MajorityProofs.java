@@ -57,7 +57,9 @@ final class MajorityProofs {
 
     /** Whether no leader from an epoch on was elected by other voters. The voters of a static quorum can be reconfigured. */
     private boolean electedBy(VoterSet fixed, int epoch) {
-        return StaticVoterFinder.electionsOfStatic(quorum.branch())
+        boolean ledByAnother = quorum.copies().stream().flatMap(copy -> Quorum.quorumState(copy).stream())
+            .filter(state -> state.leaderEpoch() == epoch).anyMatch(StaticVoterFinder::omitsItsLeader);
+        return !ledByAnother && StaticVoterFinder.electionsOfStatic(quorum.branch())
             .noneMatch(change -> change.at().epoch() >= epoch
             && !new TreeSet<>(StaticVoterFinder.listed(change)).equals(new TreeSet<>(fixed.ids())));
     }
@@ -89,11 +91,8 @@ final class MajorityProofs {
         if (electorate.fixed()) {
             assumptions.addAll(List.of(Assumption.NO_WIPED_VOTER, Assumption.STATIC_VOTERS));
         } else {
-            // Two changes at once, the first of them queued unseen, can leave two majorities without a common voter.
-            assumptions.addAll(List.of(Assumption.OVERLAP, Assumption.NO_QUEUED_CHANGE));
-            if (quorum.branch().votersCanBeMissed()) {
-                assumptions.add(Assumption.LATEST_VOTERS);
-            }
+            assumptions.add(Assumption.OVERLAP);
+            assumptions.addAll(quorum.unseenRisks(end));
         }
         if (!electorate.fixed() && electorate.voters().voters().stream().anyMatch(v -> v.directoryId().isZero())) {
             assumptions.add(Assumption.MATCHED_BY_ID);

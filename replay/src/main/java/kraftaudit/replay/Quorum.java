@@ -1,8 +1,12 @@
 package kraftaudit.replay;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Place;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.reader.identity.QuorumState;
@@ -80,6 +84,36 @@ final class Quorum {
         HeldOffsets held = copy.held();
         boolean broken = held.firstBreak().orElse(held.endOffset()) < held.endOffset();
         return copy.scan().readWholeLog() && !broken && !MissingRecords.of(copy, copies).atEnd();
+    }
+
+    /**
+     * What a count of dynamic voters assumes about the records below an offset. Two changes at once, or a node that missed one,
+     * can leave two majorities without a common voter. That cannot lose a record which every controller holds.
+     */
+    List<Assumption> unseenRisks(long end) {
+        if (isHeldByEveryController(end)) {
+            return List.of();
+        }
+        return branch.votersCanBeMissed() ? List.of(Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS)
+            : List.of(Assumption.NO_QUEUED_CHANGE);
+    }
+
+    /** Controllers register when they start, also those that only observe. Checkpoints keep the registrations. */
+    private boolean isHeldByEveryController(long end) {
+        Set<Integer> registered = registeredControllers(copies);
+        Set<Integer> holders = new HashSet<>();
+        copies.stream().filter(copy -> heldEnd(copy) >= end).forEach(copy -> copy.id().nodeId().ifPresent(holders::add));
+        boolean allKnown = branch.held().gaps().isEmpty() && (branch.held().startOffset() == 0
+            || branch.on().stream().flatMap(copy -> copy.checkpoints().stream()).anyMatch(CheckpointFacts::usable));
+        return allKnown && holders.containsAll(registered) && copies.stream()
+            .flatMap(copy -> copy.state().voters().steps().stream()).flatMap(step -> step.value().stream())
+            .allMatch(set -> registered.containsAll(set.ids()));
+    }
+
+    static Set<Integer> registeredControllers(List<CopyHistory> copies) {
+        return copies.stream().flatMap(copy -> copy.scan().scans().stream()).flatMap(scan -> scan.events().stream())
+            .filter(Event.RegisterController.class::isInstance).map(event -> ((Event.RegisterController) event).controllerId())
+            .collect(Collectors.toSet());
     }
 
     VoterSet fixedSet() {

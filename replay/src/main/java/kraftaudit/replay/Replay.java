@@ -15,6 +15,7 @@ import kraftaudit.replay.copy.LogEvents;
 import kraftaudit.replay.copy.LogReading;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.StateBuilder;
+import kraftaudit.replay.traces.StrayElection;
 
 /** Turns scans into histories. This is the door of the module. */
 public final class Replay {
@@ -38,7 +39,7 @@ public final class Replay {
             List<CopyHistory> copies = new ArrayList<>();
             List<String> tied = new ArrayList<>();
             for (int i = 0; i < logs.size(); i++) {
-                copies.add(copy(names.get(i), logs.get(i), profile.apiKey()));
+                copies.add(copy(names.get(i), logs.get(i), firstElection(logs.get(i), logs, names), profile.apiKey()));
                 if (group.tiedByIdOnly().contains(logs.get(i))) {
                     tied.add(names.get(i).name());
                 }
@@ -61,14 +62,32 @@ public final class Replay {
             BranchFinder.of(history));
     }
 
-    private static CopyHistory copy(CopyId name, DirectoryScan scan, int clusterIdKey) {
+    /** The election that replaces a {@link StrayElection} at the start of a log. */
+    private static Optional<LogState.Sourced> firstElection(DirectoryScan log, List<DirectoryScan> logs, List<CopyId> names) {
+        DirectoryScan best = log;
+        Optional<LogState.Sourced> election = Optional.empty();
+        for (int i = 0; i < logs.size(); i++) {
+            if (StrayElection.yields(best, logs.get(i))) {
+                best = logs.get(i);
+                election = Optional.of(new LogState.Sourced(best.segments().get(0).events().get(0), names.get(i).name()));
+            }
+        }
+        return election;
+    }
+
+    private static CopyHistory copy(CopyId name, DirectoryScan scan, Optional<LogState.Sourced> election, int clusterIdKey) {
         HeldOffsets held = LogReading.held(scan.segments());
         List<Event> events = LogReading.events(scan.segments(), held);
         List<CheckpointFacts> checkpoints = Checkpoints.of(name.name(), scan);
         List<CheckpointFacts> bootstraps = Checkpoints.bootstraps(name.name(), scan);
         Optional<CheckpointFacts> bootstrap = bootstraps.stream().filter(b -> b.usable() && b.kraftVersion().orElse(0) > 0)
             .findFirst();
-        List<LogState.Sourced> sourced = events.stream().map(event -> new LogState.Sourced(event, name.name())).toList();
+        List<LogState.Sourced> sourced = new ArrayList<>();
+        events.forEach(event -> sourced.add(new LogState.Sourced(event, name.name())));
+        if (election.isPresent() && held.epochAt(0).isPresent()) {
+            events.set(0, election.get().event());
+            sourced.set(0, election.get());
+        }
         return new CopyHistory(name, scan, held, LogReading.epochs(scan.segments(), events, checkpoints),
             StateBuilder.build(held, new LogEvents(sourced), checkpoints, bootstrap, clusterIdKey), checkpoints, bootstraps);
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.Steps;
+import kraftaudit.replay.traces.StrayElection;
 
 /** Finds the voters of a static quorum, which the log does not record. */
 final class StaticVoterFinder {
@@ -103,18 +105,38 @@ final class StaticVoterFinder {
         }
     }
 
-    /** The voters of each epoch: those of its election, or else those that the nodes which are still in it have stored. */
+    /**
+     * The voters of each epoch: those of its election, or else those that the nodes which are still in it have stored. Every
+     * start writes the list of that day beside the old epoch, so a list that cannot have elected its leader says nothing.
+     */
     private static Map<Integer, StaticVoters.Claim> listsByEpoch(CaptureHistory history, Branch branch) {
         Map<Integer, StaticVoters.Claim> lists = new HashMap<>();
         for (CopyHistory copy : history.copies()) {
-            Quorum.quorumState(copy).filter(state -> !state.currentVoters().isEmpty()).ifPresent(state -> lists.merge(
-                state.leaderEpoch(), new StaticVoters.Claim(sorted(state.currentVoters().stream()),
-                    "currentVoters in quorum-state of " + copy.id().name()),
-                (one, other) -> one.ids().equals(other.ids()) ? one : NOT_SHOWN));
+            Quorum.quorumState(copy).filter(state -> !state.currentVoters().isEmpty())
+                .filter(state -> !omitsItsLeader(state) && !neverRan(state.currentVoters(), copy)).ifPresent(state -> lists.merge(
+                    state.leaderEpoch(), new StaticVoters.Claim(sorted(state.currentVoters().stream()),
+                        "currentVoters in quorum-state of " + copy.id().name()),
+                    (one, other) -> one.ids().equals(other.ids()) ? one : NOT_SHOWN));
         }
-        branch.state().events().only(Event.LeaderChange.class).forEach(change -> lists.put(change.at().epoch(),
+        List<Event.LeaderChange> elections = branch.state().events().only(Event.LeaderChange.class).toList();
+        elections.forEach(change -> lists.put(change.at().epoch(),
             new StaticVoters.Claim(listed(change), "voters listed in the LeaderChange record at " + change.at().offset())));
+        if (elections.size() > 1 && !listed(elections.get(0)).equals(listed(elections.get(1)))
+            && StrayElection.mayBe(elections.get(0), history.copies())) {
+            lists.put(elections.get(0).at().epoch(), NOT_SHOWN);
+        }
         return lists;
+    }
+
+    static boolean omitsItsLeader(QuorumState state) {
+        return !state.currentVoters().isEmpty() && state.leaderId().stream().anyMatch(id -> !state.currentVoters().contains(id));
+    }
+
+    /** Whether a checkpoint shows that controllers register in this cluster, and no majority of a list ever did. */
+    private static boolean neverRan(List<Integer> list, CopyHistory copy) {
+        Set<Integer> registered = Quorum.registeredControllers(List.of(copy));
+        return copy.checkpoints().stream().anyMatch(CheckpointFacts::usable) && !registered.isEmpty()
+            && list.stream().filter(registered::contains).count() <= list.size() / 2;
     }
 
     private static StaticVoters claimed(StaticVoters.Claim claim, Optional<Event.LeaderChange> last) {

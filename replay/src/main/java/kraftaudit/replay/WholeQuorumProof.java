@@ -45,10 +45,7 @@ final class WholeQuorumProof {
             .map(r -> new Evidence(r.id().name(), lastSegment(r), OptionalLong.of(r.held().endOffset() - 1))).distinct().toList();
         List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.STOPPED, Assumption.NOT_EDITED));
         if (electors.get().stream().anyMatch(e -> Quorum.canChange(e.copy()))) {
-            assumptions.add(Assumption.NO_QUEUED_CHANGE);
-            if (quorum.branch().votersCanBeMissed()) {
-                assumptions.add(Assumption.LATEST_VOTERS);
-            }
+            assumptions.addAll(quorum.unseenRisks(end));
         }
         if (winners.stream().anyMatch(w -> w.log().state().voters().at(w.end() - 1).value().isEmpty())) {
             assumptions.add(Assumption.STATIC_VOTERS);

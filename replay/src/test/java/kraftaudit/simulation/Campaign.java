@@ -81,6 +81,7 @@ public final class Campaign {
             try {
                 List<DirectoryScan> scans = capture.times.isEmpty() ? read.computeIfAbsent(capture, pipe::read)
                     : capture.times.stream().flatMap(time -> read.get(time).stream()).toList();
+                pipe.restore(capture.times);
                 List<CaptureHistory> answers = pipe.replay(scans, capture.stopped());
                 new Verdict(history, capture, figures).on(answers);
                 new MoreEvidence(history, capture, figures, answers.get(0)).check(pipe, scans, read);

@@ -29,6 +29,8 @@ final class Cluster {
     /** Whether quorum-state is deleted before every start, as the start script of Strimzi does. */
     final boolean deletesQuorumState;
     int step;
+    /** The steps in which two seconds passed, until a request had timed out. */
+    final List<Integer> timeouts = new ArrayList<>();
     long incarnations;
 
     Cluster(long seed, boolean telling) {
@@ -117,7 +119,12 @@ final class Cluster {
 
     /** The time of this step in milliseconds since 1970. */
     long time() {
-        return START + step * 50L;
+        return timeOf(step);
+    }
+
+    /** The time at the end of a step. */
+    long timeOf(int past) {
+        return START + past * 50L + timeouts.stream().filter(at -> at <= past).count() * 2000;
     }
 
     void count(String what) {

@@ -96,8 +96,11 @@ final class Judge {
 
     /** Whether stopped copies show that the voters record of a claim never had its majority. */
     private boolean isRefuted(Claim claim) {
-        if (!claim.kind().equals("LATER_CHANGE") || !claim.assumptions().contains(Assumption.NO_QUEUED_CHANGE)
-            || !capture.stopped()) {
+        return claim.assumptions().contains(Assumption.NO_QUEUED_CHANGE) && lacksMajority(claim);
+    }
+
+    boolean lacksMajority(Claim claim) {
+        if (!claim.kind().equals("LATER_CHANGE") || !capture.stopped()) {
             return false;
         }
         // The checkpoints of a node that lacks the record can show that its log is not all that it had.

@@ -3,6 +3,7 @@ package kraftaudit.simulation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,10 @@ final class Leadership {
     Optional<Voters.Member> adding = Optional.empty();
     /** An AddVoter or RemoveVoter request waits for its commit and has not timed out. */
     boolean changePending;
+    /** The batch of the last such request. */
+    List<? extends Entry> requested = List.of();
+    /** The times of the batches that were in the accumulator when a request timed out. */
+    final Map<List<? extends Entry>, Long> queuedAt = new IdentityHashMap<>();
     /** The active controller, once it knows that it leads. */
     Optional<Controller> controller = Optional.empty();
     /** Whether the first batch of the epoch is in the log. */

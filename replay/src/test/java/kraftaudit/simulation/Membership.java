@@ -27,11 +27,22 @@ final class Membership {
         if (!mayChange(leader)) {
             return;
         }
+        awaitTimeout(leader.leadership);
         Voters set = leader.voters(cluster);
         switch (cluster.random.nextInt(5)) {
             case 0, 1 -> add(leader, set);
             case 2 -> remove(leader, set);
             default -> update(leader, set);
+        }
+    }
+
+    /** While an addition or a removal is in the accumulator, the leader takes another request only after its time-out. */
+    private void awaitTimeout(Leadership office) {
+        for (int i = 0; i < office.queue.size(); i++) {
+            if (office.queue.get(i) == office.requested && !office.queuedAt.containsKey(office.requested)) {
+                office.queue.subList(0, i + 1).forEach(batch -> office.queuedAt.putIfAbsent(batch, cluster.time()));
+                cluster.timeouts.add(cluster.step);
+            }
         }
     }
 
@@ -90,6 +101,7 @@ final class Membership {
         boolean queued = leader.leadership.queue.stream().flatMap(List::stream).anyMatch(e -> e instanceof Entry.VoterChange);
         leader.leadership.queue.add(List.of(new Entry.VoterChange(next, raced || queued)));
         if (registered) {
+            leader.leadership.requested = leader.leadership.queue.get(leader.leadership.queue.size() - 1);
             // Also covers the time-out of two seconds, which can end the wait before the commit.
             leader.leadership.changePending = cluster.chance(80);
         }

@@ -105,11 +105,18 @@ final class MoreEvidence {
         if (whole.copies().stream().anyMatch(MoreEvidence::jumps) && assumes(part, Assumption.OVERLAP)) {
             return Optional.of("another copy has a voter change of several steps");
         }
+        if (part.branches().stream().anyMatch(branch -> branch.proofs().stream().anyMatch(proof -> isWithheld(branch, proof)))) {
+            return Optional.of("the stopped copies of the other voters lack the change that its proof takes for committed");
+        }
         if (whole.branches().size() > 1 && assumes(part, Assumption.ONE_BROKER_EPOCH)
             && history.cluster.counts.containsKey("broker epochs given a second time, by another leader")) {
             return Optional.of("another branch gives a broker the same epoch");
         }
         return Optional.empty();
+    }
+
+    private boolean isWithheld(Branch branch, Proof proof) {
+        return !proof.isFirm() && new Judge(history, capture).lacksMajority(Claim.of(branch, proof));
     }
 
     /** Whether the part has a proof with this assumption that all copies together do not bear out. */

@@ -53,7 +53,16 @@ final class Pipe implements AutoCloseable {
 
     /** Reads a capture of one time, in a folder named after that time. */
     List<DirectoryScan> read(Copies capture) {
-        return read(capture, "step" + capture.taken + "/");
+        return read(capture, prefix(capture));
+    }
+
+    private static String prefix(Copies capture) {
+        return "step" + capture.taken + "/";
+    }
+
+    /** Puts the files of captures back that were read earlier, because a replay reads some of them again. */
+    void restore(List<Copies> times) {
+        times.stream().filter(time -> !Files.exists(folder.resolve(prefix(time)))).forEach(time -> add(time, prefix(time)));
     }
 
     List<DirectoryScan> read(Copies capture, String prefix) {
@@ -71,10 +80,14 @@ final class Pipe implements AutoCloseable {
 
     private Path write(Copies capture, String prefix) {
         clean();
+        add(capture, prefix);
+        return folder;
+    }
+
+    private void add(Copies capture, String prefix) {
         for (int i = 0; i < capture.nodes.size(); i++) {
             capture.nodes.get(i).directory().write(folder.resolve(prefix + capture.label(i)));
         }
-        return folder;
     }
 
     private void clean() {

@@ -180,7 +180,8 @@ final class Raft {
     }
 
     private void append(Node leader, List<? extends Entry> entries) {
-        Batch batch = new Batch(leader.log.end(), leader.epoch, cluster.time(), entries);
+        long time = leader.leadership.queuedAt.getOrDefault(entries, cluster.time());
+        Batch batch = new Batch(leader.log.end(), leader.epoch, time, entries);
         leader.leadership.begun = true;
         if (cluster.chance(6)) {
             leader.log.roll();

@@ -47,7 +47,6 @@ public final class SimulatedCapture {
 
     /**
      * One capture of each history that has any, with what the product makes of it. Static quorums also grow, shrink and split.
-     * Only a capture of one time has all its files in the {@link #folder}.
      */
     public static void eachWithResizing(long firstSeed, long histories, BiConsumer<SimulatedCapture, CaptureHistory> test) {
         try (Pipe pipe = new Pipe()) {
@@ -57,6 +56,7 @@ public final class SimulatedCapture {
                 history.cluster.any(history.captures).ifPresent(capture -> {
                     List<DirectoryScan> scans = (capture.times.isEmpty() ? List.of(capture) : capture.times).stream()
                         .flatMap(time -> pipe.read(time).stream()).toList();
+                    pipe.restore(capture.times);
                     pipe.replay(scans, capture.stopped())
                         .forEach(answer -> test.accept(new SimulatedCapture(history, capture, pipe.folder), answer));
                 });

@@ -29,6 +29,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.MinorityLeader;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.traces.StrayElection;
 
 /** R: across copies. */
 final class BranchRules {
@@ -100,6 +101,10 @@ final class BranchRules {
             joints.forEach(joint -> verdict.broken(joint.hasOldMetadata() ? VIOLATION : NOTE,
                 Where.copy(joint.copy().id().name()).atOffset(joint.offset()), "cluster id " + id, "one history", joint.words(),
                 List.of(assess(input, joint))));
+            clusters.stream().flatMap(cluster -> cluster.copies().stream()).filter(StrayElection::isIn)
+                .forEach(copy -> verdict.broken(NOTE, Where.copy(copy.id().name()).atOffset(0), "cluster id " + id, "one history",
+                    "the log of " + copy.id().name() + " begins with the election of another leader",
+                    List.of(ownElection(copy, 1))));
             if (clusters.size() > 1 && joints.isEmpty()) {
                 verdict.broken(Where.nowhere(), "cluster id " + id, "one history",
                     clusters.size() + " histories that share no record: "
@@ -108,12 +113,15 @@ final class BranchRules {
         });
     }
 
+    private static Assessment ownElection(CopyHistory copy, long sameFrom) {
+        return Assessment.of(Urgency.OVER, RootCause.own(BranchRules.class, copy.id()), "The metadata log of " + copy.id().name()
+                + " begins with an election of its own, and is the same as the others from offset " + sameFrom + " on.")
+            .because("It had no metadata before that offset, so nothing was overwritten.");
+    }
+
     private static Assessment assess(CaptureInput input, Joint joint) {
         if (!joint.hasOldMetadata()) {
-            return Assessment.of(Urgency.OVER, RootCause.own(BranchRules.class, joint), "The metadata log of "
-                + joint.copy().id().name() + " begins with an election of its own, and is the same as the others from offset "
-                + joint.offset() + " on.")
-                .because("It had no metadata before that offset, so nothing was overwritten.");
+            return ownElection(joint.copy(), joint.offset());
         }
         List<Integer> voters = QuorumSigns.atEnd(input.analysis(joint.second())).voters();
         List<CopyHistory> controllers = joint.second().copies().stream()

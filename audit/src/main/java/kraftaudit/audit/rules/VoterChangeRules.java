@@ -23,13 +23,16 @@ import kraftaudit.audit.answers.VoterDifference;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
-import kraftaudit.replay.copy.Cause;
-import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.copy.VoterChange;
 import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.BatchTimes;
+import kraftaudit.replay.traces.QueuedChange;
 
 /** V04, V05, V10 and V16 to V18: how one voter set follows another. */
 final class VoterChangeRules {
@@ -168,7 +171,7 @@ final class VoterChangeRules {
                             + ", cannot have been committed before");
                 }
             }
-            pendingAtOnce(own, VotersByHand.epochs(input.cluster()), verdict);
+            pendingAtOnce(input.cluster(), own, VotersByHand.epochs(input.cluster()), verdict);
         }
         verdict.otherwise("no voters are recorded in the log");
     }
@@ -177,7 +180,7 @@ final class VoterChangeRules {
      * A change is refused until the previous one is committed. So a change that was made from the previous set shows that
      * this set was committed, and there is a proof at the offset of the change itself.
      */
-    private static void pendingAtOnce(ClusterInput.Own own, Set<Integer> byHand, Verdict verdict) {
+    private static void pendingAtOnce(CaptureHistory cluster, ClusterInput.Own own, Set<Integer> byHand, Verdict verdict) {
         NavigableMap<Long, Long> provenBy = provenBy(own.branch());
         Set<Long> apart = inFirstBatches(own);
         VoterSets.batches(own).forEach(b -> b.voters().stream().skip(1).forEach(s -> apart.add(s.event().at().offset())));
@@ -189,12 +192,25 @@ final class VoterChangeRules {
                 && !byHand.contains(step.record().epoch());
             Map.Entry<Long, Long> proven = provenBy.floorEntry(step.offset());
             if (change && (proven == null || proven.getValue() <= before.offset())) {
+                if (isOnlySuspect(cluster, own.branch(), before, step)) {
+                    verdict.undecided("whether the change at offset " + step.offset() + " waited for that at " + before.offset()
+                        + ", as the leader stalled between them");
+                    continue;
+                }
                 Optional<Step<VoterSet>> older = i < 2 ? Optional.empty() : Optional.of(steps.get(i - 2));
                 verdict.broken(Where.cause(step.record()), "voters at offset " + step.offset(),
                     "that the change at " + before.offset()
                     + " was committed first", "nothing in the log up to here shows it" + olderBase(older, before, step));
             }
         }
+    }
+
+    /** A stall takes the proof away, but does not show that the second change was accepted too early. */
+    private static boolean isOnlySuspect(CaptureHistory cluster, Branch branch, Step<VoterSet> first, Step<VoterSet> second) {
+        return first.value().orElseThrow().changeTo(second.value().orElseThrow()).isOneStep()
+            && cluster.status(first.offset(), first.cause().epoch()) != Status.LOST
+            && QueuedChange.between(branch.state().voters(), first.offset(), second.offset(), new BatchTimes(cluster.copies()))
+                == QueuedChange.TRACED;
     }
 
     /** The offsets of voters records in the first batch of their epoch. */

@@ -15,12 +15,15 @@ import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.EpochRange;
 import kraftaudit.replay.copy.HeldOffsets;
+import kraftaudit.replay.traces.StrayElection;
 
 /**
  * Compares the batches that two copies hold at the same offsets and epochs. The sums in {@link Fingerprints} compare all windows
  * that both hold completely. The rest at the edges, and the window in which they differ, is compared using only the headers.
  */
 public final class BatchComparison {
+
+    private static final int OFFSETS_AT_ONCE = 1 << 16;
 
     private final CopyHistory one;
     private final CopyHistory other;
@@ -75,13 +78,26 @@ public final class BatchComparison {
 
     /** @throws IOException if a segment cannot be read again */
     public Optional<Difference> firstDifference() throws IOException {
-        for (EpochRange range : toWalk(shared(), Fingerprints.firstDifference(fingerprints(one), fingerprints(other)))) {
+        List<EpochRange> ranges = StrayElection.isIn(one) || StrayElection.isIn(other) ? afterFirstRecord()
+            : toWalk(shared(), Fingerprints.firstDifference(fingerprints(one), fingerprints(other)));
+        for (EpochRange range : ranges) {
             Optional<Difference> different = firstDifference(range);
             if (different.isPresent()) {
                 return different;
             }
         }
         return Optional.empty();
+    }
+
+    /** The sums show only the first difference, which is known then. So all the rest is walked, a part at a time. */
+    private List<EpochRange> afterFirstRecord() {
+        List<EpochRange> parts = new ArrayList<>();
+        for (EpochRange range : shared()) {
+            for (long from = Math.max(1, range.baseOffset()); from < range.endOffset(); from += OFFSETS_AT_ONCE) {
+                parts.add(new EpochRange(from, Math.min(range.endOffset(), from + OFFSETS_AT_ONCE), -1));
+            }
+        }
+        return parts;
     }
 
     /** The ranges that both hold in the same epochs, with neighbours joined. */
