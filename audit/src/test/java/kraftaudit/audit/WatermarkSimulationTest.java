@@ -85,7 +85,7 @@ class WatermarkSimulationTest {
         List<Assumption> named = new ArrayList<>();
         SimulatedCapture.eachWithResizing(835, 1,
             (capture, cluster) -> named.addAll(Watermarks.at(cluster, 26).get(0).assumptions(26)));
-        assertEquals(List.of(Assumption.NO_QUEUED_CHANGE, Assumption.LATEST_VOTERS), named);
+        assertEquals(List.of(Assumption.NO_QUEUED_CHANGE), named);
     }
 
     /** A copy ends before the fork, and has a checkpoint of the main branch that lies beyond the end of the lost one. */

@@ -148,11 +148,12 @@ final class LogProofs {
         // A voter is added to whatever set is the latest when it answers, not to the one that the request was checked against.
         QueuedChange queued = beforeItLed || fromLast && step.added().isEmpty() ? QueuedChange.RULED_OUT
             : QueuedChange.between(branch.state().voters(), last.offset(), change.at().offset(), times);
-        if (queued == QueuedChange.TRACED) {
+        // The batch of an upgrade to kraft.version 1 comes from the controller's thread, which is not stalled then.
+        if (queued == QueuedChange.TRACED && last.offset() == last.baseOffset()) {
             return;
         }
         List<Assumption> assumptions = new ArrayList<>(List.of(Assumption.NOT_EDITED));
-        if (queued == QueuedChange.POSSIBLE) {
+        if (queued != QueuedChange.RULED_OUT) {
             assumptions.add(Assumption.NO_QUEUED_CHANGE);
         }
         if (votersCanBeMissed && !fromLast) {
