@@ -1,6 +1,7 @@
 package kraftaudit.audit;
 
 import java.util.List;
+import java.util.Set;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.upgrades.Release;
 import kraftaudit.reader.capture.Capture;
@@ -48,6 +49,12 @@ public record CaptureInput(Capture capture, List<CaptureHistory> clusters, Profi
     public CaptureInput upgradingTo(Release release) {
         return new CaptureInput(capture, clusters, profile, schemas, files,
             analyses.stream().map(analysis -> analysis.upgradingTo(release)).toList(), textLogs);
+    }
+
+    /** The same capture, for a plan that takes the other way in some partitions of which no replica has every message. */
+    public CaptureInput acceptingLossIn(Set<String> partitions) {
+        return partitions.isEmpty() ? this : new CaptureInput(capture, clusters, profile, schemas, files,
+            analyses.stream().map(analysis -> analysis.acceptingLossIn(partitions)).toList(), textLogs);
     }
 
     /** The history of a cluster's metadata. */

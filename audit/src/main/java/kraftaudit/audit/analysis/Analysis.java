@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -59,6 +60,7 @@ public final class Analysis {
     private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
     private Walked walked;
     private Optional<AssumedRecovery> recovery = Optional.empty();
+    private Set<String> lossAccepted = Set.of();
 
     private Analysis(CaptureHistory cluster, Schemas schemas, Profile profile, IntConsumer progress, CapturedNodes nodes,
         Optional<Release> upgrade, List<Analysis> all, Map<Integer, ServerSettings> logged, TextLogs textLogs) {
@@ -133,11 +135,24 @@ public final class Analysis {
         Walked all = walked();
         Analysis after = new Analysis(cluster, schemas, profile, progress, nodes, Optional.empty(), this.all, logged, textLogs);
         after.recovery = Optional.of(assumed);
+        after.lossAccepted = lossAccepted;
         after.walked = new Walked(Optional.of(assumed.state()), all.last(), all.coverage(), all.health(), all.journal(),
             all.incidents(), all.checkpoints(), all.unreplayable(), all.failure(), all.acls());
         after.derived.put(Replicas.class, new Replicas(cluster, nodes, after.topics(), journal().changes(), elections,
             assumed.wentBack()));
         return after;
+    }
+
+    /** The same history, for a plan that takes the other way in some partitions of which no replica has every message. */
+    public Analysis acceptingLossIn(Set<String> partitions) {
+        Analysis accepting = new Analysis(cluster, schemas, profile, progress, nodes, upgrade, all, logged, textLogs);
+        accepting.lossAccepted = Set.copyOf(partitions);
+        return accepting;
+    }
+
+    /** The partitions that {@link #acceptingLossIn} was given. */
+    public Set<String> lossAccepted() {
+        return lossAccepted;
     }
 
     /** The recovery that {@link #after} assumes. */
@@ -351,7 +366,7 @@ public final class Analysis {
     @Override
     public boolean equals(Object other) {
         return other instanceof Analysis that && cluster.equals(that.cluster) && profile.equals(that.profile)
-            && upgrade.equals(that.upgrade) && recovery.equals(that.recovery);
+            && upgrade.equals(that.upgrade) && recovery.equals(that.recovery) && lossAccepted.equals(that.lossAccepted);
     }
 
     @Override

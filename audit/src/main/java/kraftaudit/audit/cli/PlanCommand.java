@@ -1,9 +1,11 @@
 package kraftaudit.audit.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import kraftaudit.audit.AuditReport;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.ClusterReport;
@@ -12,6 +14,7 @@ import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Purpose;
 import kraftaudit.audit.answers.Answers;
 import kraftaudit.audit.answers.NextCommand;
+import kraftaudit.audit.diagnosis.Repairs;
 import kraftaudit.audit.files.OutputFolder;
 import kraftaudit.audit.files.OutputRefused;
 import kraftaudit.audit.partitions.PlanSteps;
@@ -23,6 +26,7 @@ import kraftaudit.audit.recover.RecoveryRefused;
 import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.audit.repair.ChoiceWords;
 import kraftaudit.audit.repair.RepairSteps;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
@@ -50,8 +54,10 @@ final class PlanCommand extends CaptureCommand {
         description = "write the plan and the repair into this new or empty folder")
     private Optional<Path> folder = Optional.empty();
 
-    @Option(names = "--accept-loss", description = "write the recovery of a lost quorum even if committed records may be lost")
-    private boolean acceptLoss;
+    @Option(names = ChoiceWords.OPTION, arity = "0..1", paramLabel = "PARTITIONS", preprocessor = AcceptedLoss.OnlyAttached.class,
+        description = "where no replica has every message, keep in the topic what the default plan only saves, and give up "
+            + "others; --accept-loss=orders-0 does so in one partition. For a lost quorum, it works as in recover")
+    private List<String> acceptLoss = new ArrayList<>();
 
     @Option(names = RepairSteps.ON_REQUEST,
         description = "write the repair even if the metadata log has records or a level that kraft-audit does not know")
@@ -64,6 +70,7 @@ final class PlanCommand extends CaptureCommand {
 
     @Override
     void check() throws WrongUsage {
+        AcceptedLoss.of(acceptLoss);
         if (folder.isPresent()) {
             InputOptions.named("--output", folder.get().toString());
         }
@@ -71,15 +78,30 @@ final class PlanCommand extends CaptureCommand {
 
     @Override
     int answer(CaptureInput capture) throws OutputRefused, RecoveryRefused, WrongUsage {
+        AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
         AuditReport report = Rules.check(capture);
-        Answers answers = Answers.of(report, folder.filter(PlanFolder::followsAnother).isPresent());
+        Answers answers = answers(report);
         Optional<Request> recovery = report.hasDefect() ? Optional.empty() : recovery(report, answers.triage());
         if (recovery.isPresent() && folder.isPresent() && !untried) {
             PlanFolder.mustBeTried(report.clusters().get(0));
         }
         if (recovery.isPresent() && (folder.isPresent() || format.format() == FormatOption.Format.TEXT)) {
-            return recover(answers, Planner.plan(capture, recovery.get()));
+            return recover(answers, Planner.plan(capture.acceptingLossIn(accepted.partitions()), recovery.get()));
         }
+        Set<String> chosen = recovery.isPresent() || acceptLoss.isEmpty() ? Set.of()
+            : accepted.among(Repairs.offered(report, answers.triage()));
+        if (chosen.isEmpty()) {
+            return deliver(report, answers);
+        }
+        AuditReport otherWay = Rules.check(capture.acceptingLossIn(chosen));
+        return deliver(otherWay, answers(otherWay));
+    }
+
+    private Answers answers(AuditReport report) {
+        return Answers.of(report, folder.filter(PlanFolder::followsAnother).isPresent());
+    }
+
+    private int deliver(AuditReport report, Answers answers) throws OutputRefused, WrongUsage {
         if (folder.isPresent()) {
             PlanFolder.write(folder.get(), input().paths(), report, answers, NextCommand.paths(List.of(), readingOptions()),
                 untried);
@@ -108,7 +130,7 @@ final class PlanCommand extends CaptureCommand {
             print(answers, "\n" + PlanText.markdown(made));
             return ExitCode.NOTHING;
         }
-        boolean writes = made.loss().none() || acceptLoss;
+        boolean writes = made.loss().none() || AcceptedLoss.of(acceptLoss).bare();
         if (writes) {
             try (OutputFolder writing = OutputFolder.openNew(folder.get(), input().paths())) {
                 RecoveredFolders.writeWithShortPlan(writing, made);

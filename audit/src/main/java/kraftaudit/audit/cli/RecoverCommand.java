@@ -1,6 +1,7 @@
 package kraftaudit.audit.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,7 @@ import kraftaudit.audit.recover.RecoveryPlan;
 import kraftaudit.audit.recover.Request;
 import kraftaudit.audit.recover.Sentences;
 import kraftaudit.audit.recover.WantedVoter;
+import kraftaudit.audit.repair.ChoiceWords;
 import kraftaudit.audit.report.Json;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
@@ -71,8 +73,10 @@ final class RecoverCommand extends CaptureCommand {
         + "as that of a record that Kafka cannot replay")
     private Optional<Long> before = Optional.empty();
 
-    @Option(names = "--accept-loss", description = "write even if committed records are or may be lost")
-    private boolean acceptLoss;
+    @Option(names = ChoiceWords.OPTION, arity = "0..1", paramLabel = "PARTITIONS", preprocessor = AcceptedLoss.OnlyAttached.class,
+        description = "write even if committed metadata is or may be lost. --accept-loss=orders-0 is a separate choice: it keeps "
+            + "in that partition what the default plan only saves, and gives up other messages")
+    private List<String> acceptLoss = new ArrayList<>();
 
     @Option(names = "--dynamic", description = "make a static quorum dynamic: its voters move from the settings into the log, so "
         + "that controllers can be added by command (Kafka 3.9 or later)")
@@ -93,6 +97,7 @@ final class RecoverCommand extends CaptureCommand {
 
     @Override
     void check() throws WrongUsage {
+        AcceptedLoss.of(acceptLoss);
         try {
             wanted = WantedVoter.parse(voters);
         } catch (IllegalArgumentException wrong) {
@@ -127,10 +132,12 @@ final class RecoverCommand extends CaptureCommand {
                 .flatMap(cluster -> cluster.copy(CopyName.of(text, cluster)).stream()).map(one -> one.id().name()).toList();
             return names.size() == 1 ? names.get(0) : text;
         });
-        RecoveryPlan made = Planner.plan(capture, new Request(wanted, copy, dynamic, margin,
+        AcceptedLoss accepted = AcceptedLoss.of(acceptLoss);
+        CaptureInput chosen = capture.acceptingLossIn(accepted.partitions());
+        RecoveryPlan made = Planner.plan(chosen, new Request(wanted, copy, dynamic, margin,
             DateConverter.now(capture.analyses()), Request::randomId,
             before.map(OptionalLong::of).orElse(OptionalLong.empty())));
-        boolean write = writing.isPresent() && (made.loss().none() || acceptLoss);
+        boolean write = writing.isPresent() && (made.loss().none() || accepted.bare());
         List<String> warnings = Sentences.warnings(made);
         if (write) {
             RecoveredFolders.write(writing.get(), made);

@@ -33,6 +33,7 @@ final class CheckedPlan {
         String reason = switch (objection.flaw()) {
             case LOSES -> "the steps that were found could lose messages of " + partitions;
             case UNSAFE_HALFWAY -> "the steps that were found could lose messages of " + partitions + " if they were interrupted";
+            case WORSE_THAN_PLAIN_START -> "the steps that were found could leave fewer messages in a topic than a plain start";
             case UNSETTLED -> "the controllers disagree about the last changes of leaders";
             case STAYS_BLOCKED -> "an earlier repair still blocks a controller";
             case SPLITS_QUORUM -> "the steps that were found could split the quorum";

@@ -149,7 +149,7 @@ public final class Diagnoser {
         List<Action> worded = Releases.isConfluent(analysis) ? all.stream().map(Action::forConfluent).toList() : all;
         Plan plan = Plan.of(Nodes.of(analysis), Nodes.model(analysis).cluster(), worded, cluster.clusterId(),
             several ? "Cluster " + name + ": " : "", steps.size() + 1, new StepWords.Commands(analysis.upgrade(),
-                Pods.of(analysis), folder, ClusterEnd.of(analysis).in(NodeEnd.State.STARTING)));
+                Pods.of(analysis), folder, ClusterEnd.of(analysis).in(NodeEnd.State.STARTING), analysis.lossAccepted()));
         files.addAll(plan.files());
         effects.put(cluster.clusterId(), plan.actions().stream().flatMap(action -> action.effects().stream()).toList());
         newVoters.put(cluster.clusterId(), plan.newVoters());

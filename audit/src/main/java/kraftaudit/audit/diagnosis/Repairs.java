@@ -3,8 +3,13 @@ package kraftaudit.audit.diagnosis;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import kraftaudit.audit.AuditReport;
+import kraftaudit.audit.ClusterReport;
+import kraftaudit.audit.Triage;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.analysis.Analysis;
@@ -80,6 +85,20 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
             actions.add(confirm(nodes, toConfirm));
         }
         return new Repairs(actions, repair, toConfirm);
+    }
+
+    /** The partitions in which a plan leaves the operator a choice. There is none while it holds the nodes. */
+    public static Set<String> offered(AuditReport report, Triage triage) {
+        Set<String> partitions = new TreeSet<>();
+        for (ClusterReport cluster : report.clusters()) {
+            List<Step> steps = triage.effects().getOrDefault(cluster.clusterId(), List.of());
+            if (!steps.isEmpty()) {
+                List<Step> earlier = steps.stream().filter(Step.Serve.class::isInstance).toList();
+                RepairPlanner.plan(Nodes.model(cluster.analysis()).cluster(), earlier, Set.of()).choices()
+                    .forEach(choice -> partitions.add(choice.partition()));
+            }
+        }
+        return partitions;
     }
 
     /** The quorum can return, by a start or by itself, and then elect a broker that has lost messages. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import kraftaudit.audit.PlanStep;
 import kraftaudit.audit.advice.Action;
@@ -11,6 +12,7 @@ import kraftaudit.audit.advice.Action.Type;
 import kraftaudit.audit.advice.Script;
 import kraftaudit.audit.advice.Task;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.ChoiceWords;
 import kraftaudit.audit.upgrades.Release;
 
 /** Turns the ordered actions of a cluster into numbered steps that name their nodes. */
@@ -24,6 +26,7 @@ final class StepWords {
     private final Optional<Release> upgrade;
     private final Optional<Pods> pods;
     private final String folder;
+    private final Set<String> lossAccepted;
 
     /**
      * What the commands of a plan depend on.
@@ -31,9 +34,11 @@ final class StepWords {
      * @param upgrade the release that the audit asked about
      * @param folder  what they call the folder of the script
      * @param starting the nodes that are starting already
+     * @param lossAccepted the partitions in which the operator has chosen the other way
      */
-    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, List<Integer> starting) {
-        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of());
+    record Commands(Optional<Release> upgrade, Optional<Pods> pods, String folder, List<Integer> starting,
+        Set<String> lossAccepted) {
+        static final Commands USUAL = new Commands(Optional.empty(), Optional.empty(), Script.FOLDER, List.of(), Set.of());
     }
 
     StepWords(Nodes nodes, List<Action> plan, int firstNumber, Commands commands) {
@@ -42,6 +47,7 @@ final class StepWords {
         this.firstNumber = firstNumber;
         upgrade = commands.upgrade();
         folder = commands.folder();
+        lossAccepted = commands.lossAccepted();
         // Only pods that the plan stops need the script. A recovery has its own way of stopping and starting nodes.
         pods = commands.pods().filter(any -> plan.stream().anyMatch(StepWords::keepsStopped));
         recovering = plan.stream().anyMatch(action -> action.type() == Type.PLACE_RECOVERED_LOG);
@@ -97,7 +103,8 @@ final class StepWords {
         if (upgrade.isPresent()) {
             return action.tool("audit", "--upgrade-to " + upgrade.get() + " --output " + folder);
         }
-        return action.tool("plan", "--output " + folder);
+        String choice = lossAccepted.isEmpty() ? "" : ChoiceWords.option(lossAccepted) + " ";
+        return action.tool("plan", choice + "--output " + folder);
     }
 
     /** The plan of a recovery has its variables set once, at the beginning. */

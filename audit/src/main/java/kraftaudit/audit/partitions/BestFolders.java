@@ -1,13 +1,14 @@
 package kraftaudit.audit.partitions;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.replay.crash.BestReplica;
+import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 
 /**
@@ -17,9 +18,11 @@ import kraftaudit.replay.crash.ClusterAtEnd.Partition;
  */
 record BestFolders(Map<String, Integer> byModel) {
     static BestFolders of(Analysis analysis) {
-        return analysis.derived(BestFolders.class, any -> new BestFolders(Nodes.model(analysis).cluster().partitions().stream()
-            .filter(BestFolders::hasGap)
-            .collect(Collectors.toMap(Partition::name, partition -> BestReplica.afterCuts(partition).orElseThrow().broker()))));
+        return analysis.derived(BestFolders.class, any -> {
+            ClusterAtEnd cluster = Nodes.model(analysis).cluster();
+            List<Partition> withGaps = cluster.partitions().stream().filter(BestFolders::hasGap).toList();
+            return new BestFolders(BestReplica.afterRepair(cluster, withGaps));
+        });
     }
 
     private static boolean hasGap(Partition partition) {

@@ -24,6 +24,7 @@ import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.recover.RecoveryPlan.Addition;
 import kraftaudit.audit.recover.RecoveryPlan.NewVoter;
 import kraftaudit.audit.recover.RecoveryPlan.Source;
+import kraftaudit.audit.repair.ChoiceWords;
 import kraftaudit.audit.repair.KeptLog;
 import kraftaudit.audit.repair.RepairActions;
 import kraftaudit.audit.repair.RepairRecords;
@@ -41,6 +42,7 @@ import kraftaudit.replay.copy.CopyId;
 import kraftaudit.replay.copy.LogState;
 import kraftaudit.replay.copy.Step;
 import kraftaudit.replay.crash.AssumedRecovery;
+import kraftaudit.replay.crash.Choice;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.state.CheckpointCheck;
 
@@ -149,6 +151,11 @@ public final class Planner {
             voters.stream().map(voter -> voter.voter().id()).toList(), wentBack));
         Obstacles found = Preparation.obstacles(whole, after);
         Repairs repairs = Repairs.of(after, found.actions());
+        Optional<String> notOffered = ChoiceWords.notOffered(after.lossAccepted(),
+            repairs.repair().choices().stream().map(Choice::partition).toList());
+        if (notOffered.isPresent()) {
+            throw RecoveryRefused.usage(notOffered.get());
+        }
         RepairBatch batch = repairs.repair().batch();
         corrections = wentBack || !batch.isEmpty() ? corrections.with(RepairRecords.of(batch, Nodes.model(after)))
             : Corrections.NONE;

@@ -50,6 +50,7 @@ public final class RepairActions {
         List<Action> others) {
         RepairActions made = new RepairActions(analysis, model, names);
         repair.hold().ifPresent(made::hold);
+        made.actions.addAll(ChoiceWords.of(repair.choices(), analysis.recovery().isPresent()));
         RepairSteps steps = new RepairSteps(model.cluster(), repair, new RepairTasks(analysis, model));
         made.actions.addAll(analysis.recovery().isPresent() ? steps.ofRecovery()
             : steps.of(others, !repair.controllers().isEmpty() && isUntried(analysis)));

@@ -22,6 +22,9 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     public static final String TRIED = "kraft-audit is not a tool of the Kafka project; the repair was drilled on Kafka "
         + "3.6, 3.9, 4.0, 4.1 and 4.4.";
 
+    private static final String CUT = "Cut each replica that has a gap in its offsets, so that it fetches the rest from its "
+        + "leader again. The command moves the segments behind the gap to OLD.";
+
     /** The calls of the repair program. Each has its arguments, its node and its effect for the gate. */
     public interface Calls {
         List<OnController> onControllers(Repair repair);
@@ -52,10 +55,11 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         boolean installs = !repair.controllers().isEmpty();
         List<Action> repairs = others.stream().filter(action -> action.type() == Type.REPAIR_FILES).toList();
         List<OnController> controllers = calls.onControllers(repair);
-        List<Task> rescues = calls.rescue(repair.rescues());
+        List<Task> saves = calls.rescue(repair.saves());
+        List<Task> rescues = Stream.concat(saves.stream(), calls.rescue(repair.cuts()).stream()).toList();
         List<Task> checks = calls.replicas(repair, repairs.stream().flatMap(action -> action.effects().stream()).toList())
             .stream().filter(task -> installs || repair.blocked().contains(node(task))).toList();
-        List<Task> all = Stream.of(controllers.stream().map(OnController::install).toList(), rescues, checks)
+        List<Task> all = Stream.of(controllers.stream().map(OnController::install).toList(), saves, checks)
             .flatMap(List::stream).toList();
         List<Task> again = Stream.concat(except(rescues, repairs.stream()),
             except(checks, repairs.stream().filter(RepairSteps::outdatesCopy))).toList();
@@ -65,6 +69,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         List<Action> actions = new ArrayList<>();
         actions.add(Action.keepDown(cluster.down().stream().filter(id -> installs || nodes.contains(id)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, nodes, words(untried), List.of(), all));
+        actions.addAll(rescue(repair.cuts(), "Wait until the step before this one is done on all its nodes. " + CUT));
         actions.add(new Action(Type.RELEASE_CONTROLLERS, repair.blocked(), "Lift the block. The command needs the joined "
             + "verified.txt, and refuses unless the repair is complete on all nodes.", List.of(), releases));
         if (installs) {
@@ -92,9 +97,13 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     }
 
     private List<Action> rescue() {
-        List<Integer> brokers = repair.rescues().stream().map(Step::node).toList();
+        return Stream.concat(rescue(repair.saves(), "Save" + saved()).stream(), rescue(repair.cuts(), CUT).stream()).toList();
+    }
+
+    private List<Action> rescue(List<Step> steps, String words) {
+        List<Integer> brokers = steps.stream().map(Step::node).toList();
         return brokers.isEmpty() ? List.of()
-            : List.of(new Action(Type.SAVE, brokers, "Save" + saved(), List.of(), calls.rescue(repair.rescues())),
+            : List.of(new Action(Type.SAVE, brokers, words, List.of(), calls.rescue(steps)),
                 Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
     }
 
@@ -103,19 +112,20 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     }
 
     private String saved() {
-        String words = " the messages that Kafka would discard on startup. The file offsets.csv lists them. To resend them "
-            + "later, read them with `kafka-dump-log.sh --print-data-log`.";
-        return repair.rescues().stream().noneMatch(Step.Cut.class::isInstance) ? words
-            : words + " A replica that has a gap in its offsets is truncated there, and later catches up from its leader.";
+        String which = repair.choices().isEmpty() ? "that Kafka would discard on startup"
+            : "that consumers can miss after this plan";
+        return " the messages " + which + ". The file offsets.csv lists them. To resend them later, read them with "
+            + "`kafka-dump-log.sh --print-data-log`.";
     }
 
     private String words(boolean untried) {
-        String saves = repair.rescues().isEmpty() ? "" : " The command also saves" + saved();
+        String saves = repair.saves().isEmpty() ? "" : " The command also saves" + saved();
         if (repair.controllers().isEmpty()) {
             return "Clear what the earlier repair has left. Records that the quorum went on without are moved aside." + saves;
         }
+        String leader = repair.choices().isEmpty() ? "the most complete replica" : "the chosen replica";
         String what = repair.batch().isEmpty() ? "Give each controller the last records of the best metadata log."
-            : "Make Kafka elect the most complete replica as leader in "
+            : "Make Kafka elect " + leader + " as leader in "
                 + Names.count(repair.batch().elections().size(), "partition") + ", with unclean leader election turned off.";
         String tried = " This edits Kafka's metadata log, and blocks the controllers. " + TRIED;
         if (untried) {

@@ -82,14 +82,14 @@ public record RestartModel(ClusterAtEnd cluster, Map<String, Outlook> outlooks, 
                 partitions.add(recovering ? partition.withRaisedEpoch() : partition);
             }
         }
-        ClusterAtEnd cluster = new ClusterAtEnd(nodes, voters, partitions);
+        ClusterAtEnd cluster = new ClusterAtEnd(nodes, voters, partitions).acceptingLossIn(analysis.lossAccepted());
         return new RestartModel(best.filter(BestLog::endsWithRepair).map(log -> withSaved(cluster, log)).orElse(cluster),
             outlooks, best);
     }
 
     private static ClusterAtEnd withSaved(ClusterAtEnd cluster, BestLog best) {
         List<Step> rescues = RepairPlanner.plan(cluster, List.of(), Set.of()).rescues();
-        return !best.hasSaved(rescues) ? cluster : new ClusterAtEnd(cluster.nodes(), cluster.voters(), cluster.partitions(),
+        return !best.hasSaved(rescues) ? cluster : cluster.withSaved(
             rescues.stream().filter(Step.Save.class::isInstance).map(Step.Save.class::cast).toList());
     }
 

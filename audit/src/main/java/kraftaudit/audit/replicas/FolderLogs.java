@@ -36,14 +36,19 @@ final class FolderLogs {
      * @param mayHaveCrashed whether only verified batches count, unless the directory was shut down cleanly
      */
     Optional<ReplicaLog> of(Replica replica, boolean mayHaveCrashed) {
-        return asLoaded(replica, mayHaveCrashed).map(this::withLostHead);
+        return asLoaded(replica, mayHaveCrashed).map(log -> withLostHead(log, replica));
     }
 
     /**
      * Compaction keeps the base offset of the first segment. So a log that begins later than another one has lost its head, and
-     * as the leader it would make the others delete theirs.
+     * as the leader it would make the others delete theirs. Unless it was trimmed under an earlier cleanup.policy: Kafka then
+     * trims the file of leader epochs too.
      */
-    private ReplicaLog withLostHead(ReplicaLog log) {
+    private ReplicaLog withLostHead(ReplicaLog log, Replica replica) {
+        List<LeaderEpochs.Start> epochs = replica.folder().orElseThrow().epochs();
+        if (!epochs.isEmpty() && epochs.get(0).startOffset() >= log.start()) {
+            return log;
+        }
         long start = log.start();
         for (Replica other : outlook.replicas()) {
             if (other.isServed() && other.log().hasRecords()) {
@@ -85,13 +90,18 @@ final class FolderLogs {
         return new ReplicaLog(replica.place(), start, log.end(), lastEpoch, records, highWatermark(replica), log.verifiedFrom());
     }
 
-    /** Compaction leaves gaps too, but only in segments that it has cleaned and synced, and it breaks no batch. */
+    /**
+     * Compaction leaves gaps too, but it breaks no batch. Its checkpoint is only written after a pass, so it also explains a gap
+     * below the recovery point, which the crash cannot have left.
+     */
     private boolean isMissing(RecoveredLog.Run gap, RecoveredLog log, Replica replica) {
         if (log.torn().contains(gap)) {
             return true;
         }
-        boolean cleaningIsKnown = replica.disk().orElseThrow().contents().offsets().showsCleaning() || !isCompacted();
-        return gap.to() > cleaned && (cleaningIsKnown || gap.from() >= log.verifiedFrom());
+        if (gap.from() < log.verifiedFrom()) {
+            return gap.to() > cleaned && !isCompacted();
+        }
+        return gap.to() > replica.disk().orElseThrow().contents().offsets().cleanedUpTo(outlook.name());
     }
 
     private boolean isCompacted() {

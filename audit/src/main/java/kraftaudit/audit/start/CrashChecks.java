@@ -20,6 +20,7 @@ import kraftaudit.audit.advice.RootCause.Shared;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.OffsetWords;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.start.Problem.Effect;
@@ -161,9 +162,20 @@ final class CrashChecks {
         if (saved.isEmpty()) {
             return diagnosis;
         }
-        return diagnosis.because("Some replicas have also diverged, so Kafka would discard some of their messages. The repair "
-            + "saves a copy of those messages: " + OffsetWords.some(OffsetWords.byPartition(saved)) + ".")
+        return diagnosis
+            .because(saved(saved, "Even a plain start would leave some messages out of their topic.", Loss.Kind.TRUNCATED,
+                Loss.Kind.LEFT_OVER))
+            .because(saved(saved, "The repair elects a replica that lacks some messages, which a plain start could keep in "
+                + "their topic.", Loss.Kind.GIVEN_UP))
+            .because(saved(saved, "Some messages stay in their topic, but not on every replica.", Loss.Kind.UNREPLICATED))
             .because(OffsetWords.meaning(partitions(saved)));
+    }
+
+    /** Empty if there is no loss of these kinds. */
+    private static List<String> saved(List<Loss> losses, String why, Loss.Kind... kinds) {
+        List<Loss> meant = losses.stream().filter(loss -> List.of(kinds).contains(loss.kind())).toList();
+        return meant.isEmpty() ? List.of()
+            : List.of(why + " The repair saves a copy of those: " + OffsetWords.some(OffsetWords.byPartition(meant)) + ".");
     }
 
     /** The brokers that died while the metadata shows them running. */

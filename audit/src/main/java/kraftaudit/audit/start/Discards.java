@@ -1,6 +1,7 @@
 package kraftaudit.audit.start;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.OffsetWords;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.BrokerCopy;
@@ -20,17 +22,21 @@ import kraftaudit.audit.words.IncidentWords;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.reader.node.MessageCount;
+import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.Loss;
 import kraftaudit.replay.crash.Offsets;
+import kraftaudit.replay.crash.ReplicaLog;
 
 /** N06 and N08: the messages that leave their partition whoever leads. The plan saves them, so they are not lost yet. */
 final class Discards {
     private final RestartModel model;
     private final boolean wasRepaired;
     private final Nodes nodes;
+    private final Map<String, Partition> partitions = new HashMap<>();
 
     /** Why a broker would give messages up. */
-    private enum Reason { OTHER_BRANCH, HOLE, GAP, BEHIND_GAP, UNUSED_FOLDER, END_UNKNOWN }
+    private enum Reason { OTHER_BRANCH, HOLE, GAP, GIVEN_UP,
+        FILLS_GAP, UNUSED_FOLDER, END_UNKNOWN }
 
     private record Group(int broker, Reason reason) {
     }
@@ -39,6 +45,7 @@ final class Discards {
         this.nodes = nodes;
         this.model = model;
         this.wasRepaired = wasRepaired;
+        model.cluster().partitions().forEach(partition -> partitions.put(partition.name(), partition));
     }
 
     /** One problem for each broker and reason. */
@@ -57,14 +64,21 @@ final class Discards {
     }
 
     private Reason reason(Loss loss) {
-        if (loss.kind() == Loss.Kind.BEHIND_GAP) {
-            return Reason.BEHIND_GAP;
+        if (loss.kind() == Loss.Kind.GIVEN_UP) {
+            return Reason.GIVEN_UP;
+        } else if (loss.kind() == Loss.Kind.UNREPLICATED || loss.kind() == Loss.Kind.TRUNCATED && isInGapOfLeader(loss)) {
+            return Reason.FILLS_GAP;
         } else if (loss.kind() != Loss.Kind.LEFT_OVER) {
             return loss.kind() == Loss.Kind.GAP ? Reason.GAP : Reason.OTHER_BRANCH;
         } else if (!folder(loss).isServed()) {
             return Reason.UNUSED_FOLDER;
         }
         return folder(loss).hasHole() ? Reason.HOLE : Reason.END_UNKNOWN;
+    }
+
+    private boolean isInGapOfLeader(Loss loss) {
+        Optional<ReplicaLog> leader = partitions.get(loss.partition()).replica(loss.leader()).log();
+        return leader.isPresent() && loss.records().minus(leader.get().gaps()).isEmpty();
     }
 
     private Problem problem(BrokerCopy node, Reason reason, List<Loss> losses) {
@@ -75,7 +89,9 @@ final class Discards {
             case HOLE -> "it would cut " + Names.some(folders.stream()
                 .map(one -> one.partition() + " at offset " + one.log().end()))
                 + ", where the log has a hole, and discard the batches behind it";
-            case GAP, BEHIND_GAP -> (folders.size() == 1 ? "its log of " : "its logs of ") + names
+            case GIVEN_UP -> "it has messages of " + names + " that the repair takes out of the topic";
+            case FILLS_GAP -> "it has messages of " + names + " where another replica has a gap";
+            case GAP -> (folders.size() == 1 ? "its log of " : "its logs of ") + names
                 + Names.verb(folders.size(), "has a gap", "have gaps") + ", which Kafka does not notice";
             case UNUSED_FOLDER -> "it may delete " + Names.some(folders.stream().map(Replica::place)) + ", which"
                 + Names.verb(folders.size(), "holds", "hold") + " messages that no replica has";
@@ -85,7 +101,8 @@ final class Discards {
         boolean committed = reason == Reason.OTHER_BRANCH && losses.stream()
             .anyMatch(loss -> !loss.records().below(folder(loss).committedEnd()).isEmpty() && folder(loss).discard()
                 .map(Replica.Discard::losesCommitted).orElse(true));
-        String rule = List.of(Reason.HOLE, Reason.GAP, Reason.BEHIND_GAP).contains(reason) ? "N08" : CrashChecks.RULE;
+        boolean isDamage = List.of(Reason.HOLE, Reason.GAP, Reason.GIVEN_UP, Reason.FILLS_GAP).contains(reason);
+        String rule = isDamage ? "N08" : CrashChecks.RULE;
         Map<String, Offsets> offsets = OffsetWords.byPartition(losses);
         String name = nodes.name(List.of(node.id()));
         String why = why(reason, name, folders, OffsetWords.some(offsets));
@@ -108,6 +125,8 @@ final class Discards {
                     + "truncate those messages on startup. ";
             case UNUSED_FOLDER -> "The messages are in " + (folders.size() == 1 ? "a folder" : "folders") + " that Kafka no "
                 + "longer uses and may remove: " + Names.some(folders.stream().map(Replica::place)) + ". ";
+            case FILLS_GAP -> "Consumers miss them whenever that replica leads. If compaction or retention has removed them "
+                + "there, nothing is lost. ";
             default -> "";
         };
         boolean compared = reason != Reason.END_UNKNOWN && folders.stream().noneMatch(one -> one.why() == Why.NOT_COMPARED);
@@ -120,7 +139,7 @@ final class Discards {
         return switch (reason) {
             case OTHER_BRANCH -> Optional.of("it would discard " + leastCount(folders) + " from " + partitions(folders));
             case UNUSED_FOLDER -> Optional.of("it may delete the only copy of some messages in " + BrokerRows.names(folders));
-            case HOLE, GAP, BEHIND_GAP, END_UNKNOWN -> Optional.empty();
+            case HOLE, GAP, GIVEN_UP, FILLS_GAP, END_UNKNOWN -> Optional.empty();
         };
     }
 

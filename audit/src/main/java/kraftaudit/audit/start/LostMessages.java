@@ -13,6 +13,7 @@ import kraftaudit.audit.advice.Assessment;
 import kraftaudit.audit.advice.RootCause;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.repair.OffsetWords;
 import kraftaudit.audit.replicas.Outlook;
 import kraftaudit.audit.replicas.Replica;
 import kraftaudit.audit.words.IncidentWords;

@@ -18,6 +18,7 @@ import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.analysis.Urgency;
 import kraftaudit.audit.history.Histories;
 import kraftaudit.audit.nodes.Nodes;
+import kraftaudit.audit.repair.OffsetWords;
 import kraftaudit.audit.repair.RestartModel;
 import kraftaudit.audit.repair.Traces;
 import kraftaudit.audit.replicas.Elections;

@@ -24,6 +24,7 @@ import kraftaudit.KraftAudit;
 import kraftaudit.audit.Captures;
 import kraftaudit.audit.nodes.Nodes;
 import kraftaudit.audit.quote.Shell;
+import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Repair;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.RepairPlanner;
@@ -55,9 +56,10 @@ class SecondDefectTest {
         return Ran.run(Stream.concat(Stream.of("plan", capture.toString()), Stream.of(options)).toArray(String[]::new)).flat();
     }
 
-    private static Repair repair(Path capture) throws Exception {
+    private static Repair repair(Path capture, String... lossAccepted) throws Exception {
         try (KraftAudit audit = KraftAudit.read(capture)) {
-            return RepairPlanner.plan(Nodes.model(audit.audit().clusters().get(0).analysis()).cluster(), List.of(), Set.of());
+            ClusterAtEnd cluster = Nodes.model(audit.audit().clusters().get(0).analysis()).cluster();
+            return RepairPlanner.plan(cluster.acceptingLossIn(Set.of(lossAccepted)), List.of(), Set.of());
         }
     }
 
@@ -82,16 +84,17 @@ class SecondDefectTest {
 
     /** Node 2's ledger-0 has 0-55 and 64-79, and node 3's ledger-2 has 0-47 and 62-79. Only node 1 has all of ledger-2. */
     @Test
-    void aReplicaWithAGapDoesNotLeadAndIsCutThere() throws Exception {
-        Repair repair = repair(crash("gap-before-last-segment"));
+    void aReplicaWithAGapIsCutThereUnlessItEndsLastAndNobodyAcceptsTheLoss() throws Exception {
+        assertEquals(List.of(2), repair(crash("gap-before-last-segment")).batch().elections().get("ledger-0").isr());
+        Repair repair = repair(crash("gap-before-last-segment"), "ledger-0");
         assertEquals(List.of(1), repair.batch().elections().get("ledger-2").isr());
         assertEquals(List.of(2), repair.batch().elections().get("ledger-3").isr());
         assertEquals(Set.of(1, 3), Set.copyOf(repair.batch().elections().get("ledger-0").isr()));
         assertTrue(repair.rescues().containsAll(List.of(new Step.Cut(2, "ledger-0", "node2/data/ledger-0", 56),
             new Step.Cut(3, "ledger-2", "node3/data/ledger-2", 48))), repair.rescues()::toString);
-        has(plan(crash("gap-before-last-segment")), "ledger-0 offsets 78 to 79");
+        has(plan(crash("gap-before-last-segment")), "ledger-0 offsets 56 to 63");
         String table = Ran.run("partitions", "--format=csv", crash("gap-before-last-segment").toString()).out();
-        assertTrue(table.matches("(?s).*,ledger-0,[13],node.,ledger-0,\\d+,78,\\d+,true,.*"), table);
+        assertTrue(table.matches("(?s).*,ledger-0,2,node.,ledger-0,\\d+,80,\\d+,true,.*"), table);
     }
 
     /** Node 3's orders-0 lacks 172 and 173. No replica of events-0 has 158 to 173, but they lie behind a hole. */
@@ -181,10 +184,11 @@ class SecondDefectTest {
 
     /** The topic profiles is compacted, so Kafka never deletes the first segment of one of its logs. */
     @Test
-    void aCompactedLogWithoutItsFirstSegmentDoesNotLeadAndIsFetchedAgain() throws Exception {
+    void aCompactedLogWithoutItsFirstSegmentIsFetchedAgainOnRequest() throws Exception {
         Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
         Files.delete(folder.resolve("node3/data/profiles-1/00000000000000000000.log"));
-        Repair repair = repair(folder);
+        assertEquals(List.of(3), repair(folder).batch().elections().get("profiles-1").isr(), "it ends last");
+        Repair repair = repair(folder, "profiles-1");
         assertFalse(repair.batch().elections().get("profiles-1").isr().contains(3), repair::toString);
         assertTrue(repair.rescues().contains(new Step.Cut(3, "profiles-1", "node3/data/profiles-1", 0)), repair::toString);
     }
@@ -192,7 +196,7 @@ class SecondDefectTest {
     /** Node 3 has the longest profiles-1. Compaction can shorten a segment, but not in the middle of a batch. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aCompactedLogWithAGapThatCompactionDoesNotExplainDoesNotLead(boolean torn) throws Exception {
+    void onlyAGapThatCompactionDoesNotExplainLeavesAChoice(boolean torn) throws Exception {
         Captures.unpack(Path.of("../samples/emergencies/power-loss.tar.xz"), folder);
         Path segment = folder.resolve("node3/data/profiles-1/00000000000000000000.log");
         byte[] bytes = Files.readAllBytes(segment);
@@ -204,7 +208,9 @@ class SecondDefectTest {
                 Files.writeString(folder.resolve(node).resolve("data/cleaner-offset-checkpoint"), "");
             }
         }
-        assertEquals(List.of(1), repair(folder).batch().elections().get("profiles-1").isr());
+        Repair repair = repair(folder);
+        assertEquals(List.of(3), repair.batch().elections().get("profiles-1").isr());
+        assertEquals(torn, repair.choices().stream().anyMatch(choice -> choice.partition().equals("profiles-1")));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlannedRestartsTest {
     @Test
     void theMergedPlanLosesNothingAndEndsInARunningCluster() {
-        assertEquals(List.of(), RestartCampaign.run(0, 3000, new PlannedRestarts()).faults());
+        assertEquals(List.of(), RestartCampaign.run(-1500, 3000, new PlannedRestarts()).faults());
     }
 
     /**

@@ -96,9 +96,12 @@ final class Clients implements AutoCloseable {
         Map<Integer, List<Integer>> assignment = partitions().stream().filter(partition -> partition.topic().equals(topic))
             .collect(Collectors.toMap(TopicPartition::partition, partition -> IntStream.range(0, replicas)
                 .mapToObj(i -> brokers.get((partition.partition() + i) % brokers.size())).toList()));
-        NewTopic wanted = new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", Integer.toString(replicas - 1),
-            "segment.ms", topic.equals(ORDERS) ? "4000" : "3600000"));
-        await(topic + " exists", () -> {
+        create(new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", Integer.toString(replicas - 1),
+            "segment.ms", topic.equals(ORDERS) ? "4000" : "3600000")));
+    }
+
+    void create(NewTopic wanted) throws Exception {
+        await(wanted.name() + " exists", () -> {
             // Only the controller knows. A broker can still list a topic that was just deleted.
             try {
                 admin.createTopics(List.of(wanted)).all().get();
@@ -149,7 +152,7 @@ final class Clients implements AutoCloseable {
                 .size()));
     }
 
-    private KafkaProducer<String, String> producer(String... more) {
+    KafkaProducer<String, String> producer(String... more) {
         Map<String, Object> settings = settings(more);
         settings.putAll(Map.of("acks", "all", "request.timeout.ms", "3000", "max.block.ms", "5000"));
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
@@ -258,11 +261,15 @@ final class Clients implements AutoCloseable {
 
     /** Every message that a consumer gets, whatever became of its transaction's marker. */
     Set<String> readable() throws Exception {
+        return readable(partitions());
+    }
+
+    Set<String> readable(List<TopicPartition> partitions) throws Exception {
         Set<String> read = new HashSet<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings("auto.offset.reset", "earliest"),
             new StringDeserializer(), new StringDeserializer())) {
-            consumer.assign(partitions());
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions());
+            consumer.assign(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             await("everything is read", () -> {
                 for (int i = 0; i < 20; i++) {
                     consumer.poll(Duration.ofMillis(20)).forEach(record -> read.add(record.value()));

@@ -37,14 +37,16 @@ public final class Drill {
         faults = new Faults(machines, clients, random);
     }
 
-    /** Takes the release, its class path, a folder, the first port, {@code follow} or {@code ignore}, and the seeds. */
+    /** Takes the release, its class path, a folder, the first port, the mode (follow, ignore or paired), and the seeds. */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[2]).toAbsolutePath();
         Installation kafka = Installation.of(args[0], args[1], folder.resolve("kafka-" + args[0] + "-" + args[3]));
         boolean passed = true;
         for (String seed : List.of(args).subList(5, args.length)) {
             Path work = Files.createTempDirectory(folder, args[0] + "-" + args[4] + "-" + seed + "-");
-            passed &= play(kafka, work, Integer.parseInt(args[3]), args[4].equals("follow"), Integer.parseInt(seed));
+            int port = Integer.parseInt(args[3]);
+            passed &= args[4].equals("paired") ? PairedDrill.play(kafka, work, port, Integer.parseInt(seed))
+                : play(kafka, work, port, args[4].equals("follow"), Integer.parseInt(seed));
         }
         System.exit(passed ? 0 : 1);
     }

@@ -44,6 +44,7 @@ final class Operator {
     /** The steps of the last plan that run its script on nodes. */
     private final List<JsonNode> scripted = new ArrayList<>();
     private boolean looksForHanging;
+    private List<String> choices = List.of();
     private final List<String> done = new ArrayList<>();
     private Path capture;
     private List<String> options = List.of();
@@ -154,12 +155,17 @@ final class Operator {
 
     private void notePlan(JsonNode answer) {
         looksForHanging = answer.get("plan").toString().contains("find-hanging");
+        choices = answer.get("plan").findValuesAsText("text").stream().filter(text -> text.contains("--accept-loss")).toList();
         scripted.clear();
         answer.get("plan").forEach(step -> {
             if (!step.get("nodes").isEmpty() && step.get("commands").path(0).asText().contains("fix.sh")) {
                 scripted.add(step);
             }
         });
+    }
+
+    boolean wasOfferedChoice(String partition) {
+        return choices.stream().anyMatch(text -> text.contains(" " + partition + " "));
     }
 
     /** Whether the steps of the last plan refuse on every controller that they name. */
@@ -293,7 +299,7 @@ final class Operator {
     }
 
     /** The operator can see which nodes are down. */
-    private void nameStoppedNodes() throws IOException {
+    void nameStoppedNodes() throws IOException {
         List<String> stopped = new ArrayList<>();
         for (int node : machines.layout().nodes()) {
             if (!machines.isRunning(node)) {

@@ -1,36 +1,30 @@
 package kraftaudit.replay.crash;
 
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
 import kraftaudit.replay.crash.ClusterAtEnd.Replica;
 
-/** Chooses the log that a partition should go on with. */
+/** Compares the logs of a partition. {@link Candidates} decides which of them the repair may elect. */
 public final class BestReplica {
     private BestReplica() {
     }
 
-    /** The one with the most records, on the branch that has the latest leader epoch. Empty if no log is known. */
+    /** The one that ends last, and among equals has the newest records. Empty if no log is known. */
     public static Optional<Replica> of(Partition partition) {
-        List<Replica> known = partition.replicas().stream().filter(replica -> replica.log().isPresent()).toList();
-        if (known.size() == 1) {
-            return Optional.of(known.get(0));
+        if (partition.examined().size() <= 1) {
+            return partition.examined().stream().findFirst();
         }
-        Comparator<Replica> byEnd = Comparator.comparingInt((Replica replica) -> lastEpoch(log(replica), known))
-            .thenComparingLong(replica -> log(replica).end());
-        return known.stream().max(byEnd).flatMap(latest -> {
-            List<Replica> branch = known.stream().filter(replica -> isOnBranch(log(replica), log(latest))).toList();
-            long start = branch.stream().mapToLong(replica -> log(replica).start()).max().orElseThrow();
-            return branch.stream()
-                .max(Comparator.comparingLong((Replica replica) -> log(replica).records().from(start).count())
-                    .thenComparing(replica -> log(replica).gaps().isEmpty()).thenComparing(byEnd));
-        });
+        return Optional.of(new Candidates(partition, partition.leadership().replicas(), false).leader());
     }
 
-    /** The one that leads after a repair, which cuts a log at a gap if another replica has records there. */
-    public static Optional<Replica> afterCuts(Partition partition) {
-        return of(Gaps.of(partition).partition());
+    /** The brokers that lead after the repair, by partition. Each of these partitions needs a known log. */
+    public static Map<String, Integer> afterRepair(ClusterAtEnd cluster, List<Partition> partitions) {
+        Progress progress = new Progress(cluster);
+        return partitions.stream()
+            .collect(Collectors.toMap(Partition::name, partition -> progress.candidates(partition.name()).leader().broker()));
     }
 
     /** Whether a broker's log is known to lack messages that were, or may have been, acknowledged. */
@@ -44,31 +38,7 @@ public final class BestReplica {
                 && !loss.records().sharedWith(log(of(partition).orElseThrow()).records()).isEmpty());
     }
 
-    /** The brokers whose logs have exactly the records of the best one. Such a log can be longer if it ends in a gap. */
-    static List<Integer> complete(Partition partition, ReplicaLog best) {
-        return partition.replicas().stream().filter(replica -> replica.log().filter(log -> log.end() >= best.end()
-            && log.lacks(best.records()).isEmpty() && best.lacks(log.records()).isEmpty()).isPresent())
-            .map(Replica::broker).toList();
-    }
-
     private static ReplicaLog log(Replica replica) {
         return replica.log().orElseThrow();
-    }
-
-    /** Behind a gap in the latest log, only the epochs can tell the branch. */
-    private static boolean isOnBranch(ReplicaLog log, ReplicaLog latest) {
-        return log == latest || log.end() <= latest.end() && !log.records().conflictsWith(latest.records());
-    }
-
-    /** Retention can empty a log, which then has no last batch. It had got at least as far as the others below its end. */
-    private static int lastEpoch(ReplicaLog log, List<Replica> all) {
-        if (!log.records().isEmpty()) {
-            return log.lastEpoch();
-        }
-        int others = all.stream().flatMap(replica -> log(replica).records().below(log.end()).stretches().stream())
-            .mapToInt(Offsets.Stretch::epoch).max().orElse(-1);
-        boolean continued = all.stream().anyMatch(replica -> log(replica).end() > log.end() && log(replica).start() <= log.end()
-            && !log(replica).records().from(log.end()).isEmpty());
-        return continued || log.end() == 0 ? others : Math.max(others, log.lastEpoch());
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,9 +15,10 @@ import java.util.TreeMap;
  * @param nodes  by id: the voters, and every broker that has a replica
  * @param voters empty if they are unknown
  * @param saved  what a repair that no quorum has started from yet is known to have saved
+ * @param lossAccepted the partitions in which the operator has taken the other way of a {@link Choice}
  */
 public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions,
-    List<Step.Save> saved) {
+    List<Step.Save> saved, Set<String> lossAccepted) {
     public static final ClusterAtEnd UNKNOWN = new ClusterAtEnd(new TreeMap<>(), List.of(), List.of());
 
     public ClusterAtEnd {
@@ -24,10 +26,19 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
         voters = List.copyOf(voters);
         partitions = List.copyOf(partitions);
         saved = List.copyOf(saved);
+        lossAccepted = Set.copyOf(lossAccepted);
     }
 
     public ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters, List<Partition> partitions) {
-        this(nodes, voters, partitions, List.of());
+        this(nodes, voters, partitions, List.of(), Set.of());
+    }
+
+    public ClusterAtEnd withSaved(List<Step.Save> saves) {
+        return new ClusterAtEnd(nodes, voters, partitions, saves, lossAccepted);
+    }
+
+    public ClusterAtEnd acceptingLossIn(Set<String> names) {
+        return new ClusterAtEnd(nodes, voters, partitions, saved, names);
     }
 
     /** What became of a node's process. */
@@ -116,6 +127,11 @@ public record ClusterAtEnd(SortedMap<Integer, Node> nodes, List<Integer> voters,
                 }
             }
             throw new NoSuchElementException(name + " has no replica on broker " + broker);
+        }
+
+        /** The replicas whose logs are known. */
+        List<Replica> examined() {
+            return replicas.stream().filter(replica -> replica.log().isPresent()).toList();
         }
 
         /** Whether every log is known and has the same records, with none left over. Then no election can cost anything. */

@@ -15,8 +15,10 @@ public final class Gate {
 
     /** Why a plan must not be followed. */
     public enum Flaw {
-        /** Followed to its end, it loses records in some order of starts. */
+        /** Followed to its end, it leaves records neither in their topic nor saved, in some order of starts. */
         LOSES,
+        /** At some point, its own elections or cuts take records out of a topic unasked. Saving them is no excuse. */
+        WORSE_THAN_PLAIN_START,
         /** If it is interrupted and the nodes then start by themselves, more is lost than without it. */
         UNSAFE_HALFWAY,
         /** At some point, a majority of the controllers can go on without the batch that another one has. */
@@ -82,6 +84,9 @@ public final class Gate {
             }
             if (progress.hasQuorum(canStart)) {
                 RepairBatch batch = progress.batch();
+                if (touched(step, progress).anyMatch(partition -> progress.isWorseThanPlainStart(partition, batch, canStart))) {
+                    return Optional.of(new Objection(Flaw.WORSE_THAN_PLAIN_START, List.of()));
+                }
                 List<Loss> worse = beyond(touched(step, progress)
                     .flatMap(partition -> progress.losses(partition, batch, canStart).stream()).toList(), withoutPlan);
                 if (!worse.isEmpty()) {

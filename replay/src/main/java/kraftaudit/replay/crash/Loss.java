@@ -16,8 +16,10 @@ public record Loss(Kind kind, String partition, int leader, int broker, String f
         LEFT_OVER,
         /** The replica rejoins the ISR without them. They become unreadable when it leads. */
         GAP,
-        /** They follow a gap in the log that has the most records, so the plan takes them out of it. */
-        BEHIND_GAP,
+        /** The leader has them, and a follower keeps a gap there, because cutting it would remove what the leader lacks. */
+        UNREPLICATED,
+        /** A plain start could keep them in the topic. They leave it because the repair elects a replica without them. */
+        GIVEN_UP,
         /** A log was not examined, so nobody can tell what the election costs. */
         UNKNOWN,
         /** The broker crashed and its log was not verified, so it may have a hole or a gap. */

@@ -129,6 +129,11 @@ public record Offsets(List<Stretch> stretches) {
         return stretches.stream().mapToLong(stretch -> stretch.to() - stretch.from()).sum();
     }
 
+    /** The offset after the highest one; 0 for an empty set. */
+    long end() {
+        return stretches.stream().mapToLong(Stretch::to).max().orElse(0);
+    }
+
     /** The lowest offset of a set that is not empty. */
     public long first() {
         return stretches.stream().mapToLong(Stretch::from).min().orElseThrow();

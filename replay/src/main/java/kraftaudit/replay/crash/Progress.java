@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.IntPredicate;
@@ -18,6 +19,10 @@ final class Progress {
     private final ClusterAtEnd cluster;
     private final Forecast forecast;
     private final Map<String, Partition> partitions = new LinkedHashMap<>();
+    /** The partitions in which a log was cut, as they were before. */
+    private final Map<String, Partition> uncut = new HashMap<>();
+    /** Whether the leaders and ISRs may be out of date, so that they do not tell whom a plain start would elect. */
+    private final boolean anyCanLead;
     private final Map<String, Offsets> saved = new HashMap<>();
     private final Set<Integer> blocked = new HashSet<>();
     private final Map<Integer, RepairBatch> installed = new HashMap<>();
@@ -27,6 +32,8 @@ final class Progress {
     Progress(ClusterAtEnd cluster) {
         this.cluster = cluster;
         forecast = new Forecast(cluster.nodes()::get);
+        anyCanLead = cluster.isUnsettled()
+            || cluster.nodes().values().stream().anyMatch(node -> node.metadataLog() == ClusterAtEnd.MetadataLog.REPLACED);
         cluster.partitions().forEach(partition -> partitions.put(partition.name(), partition));
         started.addAll(cluster.running());
         cluster.withTraces()
@@ -48,6 +55,7 @@ final class Progress {
             save(partitions.get(save.partition()), save.node(), save.folder(), save.from());
         } else if (step instanceof Step.Cut cut) {
             Partition partition = partitions.get(cut.partition());
+            uncut.putIfAbsent(cut.partition(), partition);
             save(partition, cut.node(), cut.folder(), cut.from());
             ReplicaLog shorter = partition.replica(cut.node()).log().orElseThrow().cutAt(cut.from());
             partitions.put(cut.partition(), partition.with(cut.node(), shorter, false));
@@ -75,6 +83,42 @@ final class Progress {
 
     Partition partition(String name) {
         return partitions.get(name);
+    }
+
+    /** For a partition with a known log, as a plain start would find it. */
+    Candidates candidates(String name) {
+        Partition whole = uncut.getOrDefault(name, partitions.get(name));
+        Collection<Integer> leaders = anyCanLead ? whole.leadership().replicas() : leaders(whole, RepairBatch.NONE, any -> true);
+        return new Candidates(whole, leaders, cluster.lossAccepted().contains(name));
+    }
+
+    /** Whether our election or our cuts can leave less in the topic than a plain start. What was saved makes no difference. */
+    boolean isWorseThanPlainStart(Partition partition, RepairBatch batch, IntPredicate runs) {
+        boolean elects = batch.elections().containsKey(partition.name());
+        if (!elects && !uncut.containsKey(partition.name())) {
+            return false;
+        }
+        SortedSet<Integer> leaders = leaders(partition, batch, runs);
+        boolean electsByDefault = elects && !cluster.lossAccepted().contains(partition.name());
+        for (ClusterAtEnd.Replica leader : partition.examined()) {
+            if (!leaders.contains(leader.broker())) {
+                continue;
+            }
+            ReplicaLog log = leader.log().orElseThrow();
+            boolean electsWorse = electsByDefault && !candidates(partition.name()).matchesPlainStart(log);
+            boolean leaderWasCut = !cutFrom(partition, leader).isEmpty();
+            boolean cutsWhatLeaderSkips = partition.examined().stream()
+                .anyMatch(follower -> !cutFrom(partition, follower).sharedWith(log.gaps()).isEmpty());
+            if (electsWorse || leaderWasCut || cutsWhatLeaderSkips) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Offsets cutFrom(Partition partition, ClusterAtEnd.Replica replica) {
+        Optional<ReplicaLog> before = uncut.getOrDefault(partition.name(), partition).replica(replica.broker()).log();
+        return before.map(log -> log.records().minus(replica.log().orElseThrow().records())).orElse(Offsets.NONE);
     }
 
     boolean isStarted(int node) {

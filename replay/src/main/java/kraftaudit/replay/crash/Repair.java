@@ -11,17 +11,19 @@ import java.util.stream.Stream;
  * @param cleared     the other nodes on which an earlier repair has left something
  * @param rescues     the {@link Step.Save}s and {@link Step.Cut}s
  * @param waiting     the partitions that stay offline, because their complete replicas are on nodes that are held back
+ * @param choices     the partitions in which the operator can have another outcome, or has asked for it
  */
 public record Repair(RepairBatch batch, List<Integer> controllers, List<Integer> cleared, List<Step> rescues,
-    List<String> waiting, Optional<Hold> hold) {
+    List<String> waiting, List<Choice> choices, Optional<Hold> hold) {
     /** A plain start is safe. */
-    public static final Repair NONE = new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), List.of(), Optional.empty());
+    public static final Repair NONE = saving(List.of());
 
     public Repair {
         controllers = List.copyOf(controllers);
         cleared = List.copyOf(cleared);
         rescues = List.copyOf(rescues);
         waiting = List.copyOf(waiting);
+        choices = List.copyOf(choices);
     }
 
     /** What stands in the way of a repair. */
@@ -50,7 +52,20 @@ public record Repair(RepairBatch batch, List<Integer> controllers, List<Integer>
     }
 
     static Repair of(Hold hold) {
-        return new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), List.of(), Optional.of(hold));
+        return new Repair(RepairBatch.NONE, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.of(hold));
+    }
+
+    static Repair saving(List<Step> saves) {
+        return new Repair(RepairBatch.NONE, List.of(), List.of(), saves, List.of(), List.of(), Optional.empty());
+    }
+
+    public List<Step> saves() {
+        return rescues.stream().filter(Step.Save.class::isInstance).toList();
+    }
+
+    /** They wait until the controllers are blocked. Otherwise Kafka could still elect a replica that we have shortened. */
+    public List<Step> cuts() {
+        return rescues.stream().filter(Step.Cut.class::isInstance).toList();
     }
 
     /** The nodes that are blocked until the whole repair is verified. */
@@ -65,7 +80,7 @@ public record Repair(RepairBatch batch, List<Integer> controllers, List<Integer>
 
     /** The steps before the starts. Within a stage, the nodes can come in any order. */
     public List<List<Step>> stages() {
-        return List.of(Stream.concat(blocked().stream().flatMap(id -> onController(id).stream()), rescues.stream()).toList(),
-            blocked().stream().<Step>map(Step.Release::new).toList());
+        return List.of(Stream.concat(blocked().stream().flatMap(id -> onController(id).stream()), saves().stream()).toList(),
+            cuts(), blocked().stream().<Step>map(Step.Release::new).toList());
     }
 }

@@ -57,10 +57,7 @@ public final class RepairPlanner {
     /** For a plan that starts nothing: saves what the nodes that are down would discard under the leaders that Kafka elects. */
     public static Repair onlySaving(ClusterAtEnd cluster, List<Step> earlier) {
         Repair repair = new RepairPlanner(cluster, earlier, Set.of()).rescue(RepairBatch.NONE, List.of());
-        List<Step> saves = repair.rescues().stream().filter(Step.Save.class::isInstance)
-            .filter(save -> cluster.down().contains(save.node())).toList();
-        return saves.isEmpty() ? Repair.NONE
-            : new Repair(RepairBatch.NONE, List.of(), List.of(), saves, List.of(), Optional.empty());
+        return Repair.saving(repair.saves().stream().filter(save -> cluster.down().contains(save.node())).toList());
     }
 
     private Repair plan() {
@@ -73,13 +70,15 @@ public final class RepairPlanner {
             .map(Partition::name).toList();
         List<Integer> unseenOfStuck = stuck.stream().flatMap(name -> progress.partition(name).replicas().stream())
             .filter(replica -> replica.log().isEmpty()).map(Replica::broker).toList();
+        List<String> badElections = Stream.concat(stakes.avoidable().stream(),
+            stakes.unavoidable().stream().filter(this::cutsPossibleLeader)).map(Loss::partition).toList();
         boolean unsettled = cluster.isUnsettled() || wentBack || halfRepaired || !stuck.isEmpty();
         if (stakes.isEmpty() && !unsettled && cluster.withTraces().isEmpty()) {
             return Repair.NONE;
         } else if (!stakes.unknown().isEmpty() || !unseenOfStuck.isEmpty()) {
             Stream<Integer> unseen = stakes.unknown().stream().map(Loss::broker);
             return hold(Obstacle.LOGS_UNKNOWN, Stream.concat(unseen, unseenOfStuck.stream()));
-        } else if (stakes.avoidable().isEmpty() && !unsettled) {
+        } else if (badElections.isEmpty() && !unsettled) {
             return rescue(RepairBatch.NONE, List.of());
         }
         List<Integer> waiting = cluster.nodes().values().stream().filter(node -> node.process() == ClusterAtEnd.Process.WAITING)
@@ -102,11 +101,16 @@ public final class RepairPlanner {
         if (!ahead.isEmpty()) {
             return hold(Obstacle.METADATA_BEHIND, ahead.stream());
         }
-        List<String> electing = Stream.of(stakes.avoidable().stream().map(Loss::partition), stuck.stream(),
+        List<String> electing = Stream.of(badElections.stream(), stuck.stream(),
             progress.partitions().stream().filter(this::waitsInVain).map(Partition::name)).flatMap(names -> names).distinct()
             .toList();
-        electing.forEach(name -> Gaps.of(progress.partition(name)).cuts().forEach(this::add));
         return rescue(batch(electing.stream().map(progress::partition).toList()), controllers);
+    }
+
+    /** A replica that we cut must not lead before it has caught up. */
+    private boolean cutsPossibleLeader(Loss loss) {
+        return loss.kind() == Loss.Kind.GAP
+            && progress.leaders(progress.partition(loss.partition()), RepairBatch.NONE, ALL).contains(loss.broker());
     }
 
     private void add(Step rescue) {
@@ -173,7 +177,7 @@ public final class RepairPlanner {
         return !held.isEmpty() && !cluster.isLed(partition)
             && partition.replicas().stream().allMatch(replica -> replica.log().isPresent())
             && progress.leaders(partition, RepairBatch.NONE, this::returns).contains(Leadership.NONE)
-            && complete(Gaps.of(partition).partition()).stream().anyMatch(this::returns);
+            && complete(partition).stream().anyMatch(this::returns);
     }
 
     /**
@@ -181,8 +185,7 @@ public final class RepairPlanner {
      * running comes first. A broker without a folder comes last, because it cannot lead until it has reported its new directory.
      */
     private List<Integer> complete(Partition partition) {
-        ReplicaLog best = BestReplica.of(partition).orElseThrow().log().orElseThrow();
-        return BestReplica.complete(partition, best).stream()
+        return progress.candidates(partition.name()).complete().stream()
             .sorted(Comparator.comparing((Integer id) -> partition.replica(id).log().orElseThrow().folder().isEmpty())
                 .thenComparing(id -> !cluster.nodes().get(id).unfenced())).toList();
     }
@@ -194,22 +197,35 @@ public final class RepairPlanner {
     /** Saves what is lost even with the batch. Where several replicas hold the same records, one of them is enough. */
     private Repair rescue(RepairBatch batch, List<Integer> controllers) {
         List<String> waiting = new ArrayList<>();
+        List<Choice> choices = new ArrayList<>();
         for (String name : progress.partitions().stream().map(Partition::name).toList()) {
             List<Loss> losses = progress.losses(progress.partition(name), batch, ALL);
+            if (!losses.isEmpty() || batch.elections().containsKey(name)) {
+                choice(progress.partition(name)).ifPresent(choices::add);
+            }
+            for (Optional<Step> next = next(losses); next.isPresent(); next = next(losses)) {
+                add(next.get());
+                losses = progress.losses(progress.partition(name), batch, ALL);
+            }
+            // A replica that was cut no longer vouches for the committed records, so a cut can add doubts.
             List<Integer> unknown = losses.stream().filter(Loss::isDoubt).map(Loss::broker).toList();
             if (!unknown.isEmpty()) {
                 return hold(Obstacle.LOGS_UNKNOWN, unknown.stream());
-            }
-            for (Optional<Step> next = next(losses); next.isPresent();
-                next = next(progress.losses(progress.partition(name), batch, ALL))) {
-                add(next.get());
             }
             if (batch.elections().containsKey(name) && !returns(batch.elections().get(name).leader())) {
                 waiting.add(name);
             }
         }
         List<Integer> cleared = cluster.withTraces().stream().filter(id -> !controllers.contains(id)).toList();
-        return new Repair(batch, controllers, cleared, rescues, waiting, Optional.empty());
+        return new Repair(batch, controllers, cleared, rescues, waiting, choices, Optional.empty());
+    }
+
+    /** A leader that runs is never replaced. */
+    private Optional<Choice> choice(Partition partition) {
+        if (cluster.isLed(partition) || partition.examined().isEmpty()) {
+            return Optional.empty();
+        }
+        return progress.candidates(partition.name()).choice();
     }
 
     /** A gap comes first, because cutting the log there also saves its end. Then comes the largest loss. */

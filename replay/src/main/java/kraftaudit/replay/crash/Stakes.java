@@ -2,10 +2,7 @@ package kraftaudit.replay.crash;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import kraftaudit.replay.crash.ClusterAtEnd.Partition;
-import kraftaudit.replay.crash.ClusterAtEnd.Replica;
 
 /**
  * What starting all nodes as they are can cost.
@@ -33,13 +30,14 @@ public record Stakes(List<Loss> avoidable, List<Loss> unavoidable, List<Loss> un
             if (losses.isEmpty()) {
                 continue;
             }
-            Optional<Gaps> joined = Optional.of(partition).filter(any -> !cluster.isLed(partition)).map(Gaps::of);
-            Optional<Replica> best = joined.map(Gaps::partition).flatMap(BestReplica::of);
-            Offsets kept = best.flatMap(Replica::log).map(ReplicaLog::records).orElse(Offsets.NONE);
-            boolean cutsGaps = joined.filter(gaps -> !gaps.cuts().isEmpty()).isPresent();
-            List<Loss> needless = losses.stream().filter(loss -> isAvoidable(loss, partition, kept, cutsGaps)).toList();
-            avoidable.addAll(needless);
-            List<Loss> rest = needless.isEmpty() ? losses : underBest(joined.orElseThrow(), best.orElseThrow());
+            List<Loss> rest = losses;
+            if (!cluster.isLed(partition) && !partition.examined().isEmpty()) {
+                Candidates candidates = progress.candidates(partition.name());
+                Offsets kept = candidates.leader().log().orElseThrow().records();
+                List<Loss> needless = losses.stream().filter(loss -> isAvoidable(loss, partition, kept)).toList();
+                avoidable.addAll(needless);
+                rest = needless.isEmpty() ? losses : candidates.cost();
+            }
             rest.stream().filter(loss -> !loss.isDoubt()).forEach(unavoidable::add);
             losses.stream().filter(Loss::isDoubt).forEach(unknown::add);
             rest.stream().filter(loss -> loss.isDoubt() && !losses.contains(loss)).forEach(unknown::add);
@@ -47,22 +45,12 @@ public record Stakes(List<Loss> avoidable, List<Loss> unavoidable, List<Loss> un
         return new Stakes(avoidable, unavoidable, unknown);
     }
 
-    /**
-     * @param kept     the records of the best replica
-     * @param cutsGaps whether the repair cuts logs at their gaps, so that no follower has records that its leader skips
-     */
-    private static boolean isAvoidable(Loss loss, Partition partition, Offsets kept, boolean cutsGaps) {
-        if (loss.kind() == Loss.Kind.GAP || loss.leader() == Leadership.NONE) {
+    /** @param kept the records of the replica that the repair would elect */
+    private static boolean isAvoidable(Loss loss, Partition partition, Offsets kept) {
+        if (loss.kind() == Loss.Kind.GAP || loss.kind() == Loss.Kind.UNREPLICATED || loss.leader() == Leadership.NONE) {
             return false;
         }
-        return partition.replica(loss.leader()).log().map(leader -> cutsGaps ? kept.plus(leader.gaps()) : kept)
-            .filter(protectable -> !loss.records().sharedWith(protectable).isEmpty()).isPresent();
-    }
-
-    private static List<Loss> underBest(Gaps joined, Replica best) {
-        Offsets kept = best.log().orElseThrow().records();
-        return Stream.concat(joined.behind().stream().map(loss -> loss.without(kept)).filter(loss -> !loss.isEmpty()),
-            Takeover.cost(joined.partition(), best.broker()).stream()).toList();
+        return partition.replica(loss.leader()).log().isPresent() && !loss.records().sharedWith(kept).isEmpty();
     }
 
     public boolean isEmpty() {

@@ -65,8 +65,22 @@ final class Takeover {
         Offsets worthKeeping = worthKeeping(log.records(), committed);
         Offsets ifUnknown = follower.missedUncleanLeader() ? worthKeeping : Offsets.NONE;
         add(Loss.Kind.TRUNCATED, follower.broker(), log.folder(), lacking(worthKeeping).orElse(ifUnknown));
-        add(Loss.Kind.GAP, follower.broker(), log.folder(),
-            leader.log().map(own -> own.records().sharedWith(log.gaps())).orElse(log.gaps()));
+        if (leader.log().isPresent()) {
+            fillGaps(follower.broker(), log, leader.log().get());
+        } else {
+            add(Loss.Kind.GAP, follower.broker(), log.folder(), log.gaps());
+        }
+    }
+
+    /** A follower only fetches a gap again if it is cut there. It is never cut below a record that fills a gap of the leader. */
+    private void fillGaps(int follower, ReplicaLog log, ReplicaLog leaderLog) {
+        Offsets missing = leaderLog.records().sharedWith(log.gaps());
+        if (missing.isEmpty()) {
+            return;
+        }
+        long lowestCut = log.records().sharedWith(leaderLog.gaps()).end();
+        add(Loss.Kind.GAP, follower, log.folder(), missing.from(lowestCut));
+        add(Loss.Kind.UNREPLICATED, leader.broker(), leaderLog.folder(), missing.below(lowestCut));
     }
 
     private void discard(Leftover leftover) {

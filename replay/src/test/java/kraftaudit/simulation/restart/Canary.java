@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.ClusterAtEnd.Node;
@@ -27,6 +29,8 @@ enum Canary {
     CONTROLLERS_GET_DIFFERENT_BATCHES,
     NOTHING_IS_SAVED,
     GAPS_STAY,
+    LOSS_IS_ACCEPTED_UNASKED,
+    LOGS_ARE_CUT_BEFORE_THE_BLOCK,
     ISR_HAS_A_BROKER_THAT_NEVER_RETURNS,
     UNEXAMINED_REPLICA_IS_LEFT_OUT,
     CHECKPOINT_BEYOND_THE_LOG_IS_IGNORED,
@@ -53,7 +57,12 @@ enum Canary {
             partition.name(), partition.topic(), seen(partition.leadership(), history),
             this == LEADER_EPOCHS_ARE_NOT_COMPARED ? Integer.MAX_VALUE : partition.leaderEpoch(),
             partition.replicas().stream().map(replica -> seen(replica, nodes.get(replica.broker()))).toList(),
-            partition.leftovers())).toList());
+            partition.leftovers())).toList()).acceptingLossIn(accepted(copies));
+    }
+
+    private Set<String> accepted(ClusterAtEnd copies) {
+        return this != LOSS_IS_ACCEPTED_UNASKED ? copies.lossAccepted()
+            : copies.partitions().stream().map(Partition::name).collect(Collectors.toSet());
     }
 
     private boolean overlooks(MetadataLog log) {
@@ -78,6 +87,9 @@ enum Canary {
     /** What the operator is told. */
     List<List<Step>> stages(Advisor.Advice advice) {
         Repair repair = advice.repair();
+        if (this == LOGS_ARE_CUT_BEFORE_THE_BLOCK) {
+            return Stream.concat(Stream.of(repair.cuts()), advice.stages().stream()).toList();
+        }
         return advice.stages().stream().map(stage -> stage.stream().filter(step -> keeps(step, repair))
             .map(step -> step instanceof Step.Install install ? altered(install, repair) : step).toList()).toList();
     }

@@ -37,6 +37,10 @@ final class Cluster {
         Assignment assignment;
         /** Retention has asked for everything below this offset to go. */
         long expired;
+        /** The messages whose keys have later values, so that compaction may remove them. */
+        final Set<Message> superseded = new HashSet<>();
+        /** Whether cleanup.policy is compact now. */
+        boolean onlyCompacted;
         private int servedEpoch = -1;
 
         Topic(String name, Assignment assignment) {

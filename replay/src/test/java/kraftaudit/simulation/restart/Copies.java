@@ -83,12 +83,26 @@ final class Copies {
         Disk disk = topic.disks.get(broker);
         boolean stoppedWhole = states.process(broker) == Process.STOPPED_CLEANLY && disk.exists;
         boolean intact = !recovering && (serves(broker) || stoppedWhole);
-        ReplicaLog log = new ReplicaLog(disk.exists ? SERVED : "", disk.start, disk.end,
-            disk.log.isEmpty() ? disk.notedEpoch : disk.lastEpoch(), offsets(disk.log.values()), disk.checkpoint, disk.synced);
+        ReplicaLog log = new ReplicaLog(disk.exists ? SERVED : "", start(topic, disk), disk.end,
+            disk.log.isEmpty() ? disk.notedEpoch : disk.lastEpoch(), records(disk), disk.checkpoint, disk.synced);
         boolean moving = serves(broker) && broker != topic.assignment.leader
             && (serves(topic.assignment.leader) || topic.assignment.isr.contains(broker));
         return new ClusterAtEnd.Replica(broker, history.unseen.contains(broker) || moving ? Optional.empty() : Optional.of(log),
             intact, disk.missedUncleanLeader && !history.unseen.contains(broker));
+    }
+
+    /** Misread on purpose: after a change of the policy, what retention had deleted looks like a lost head. */
+    private static long start(Topic topic, Disk disk) {
+        if (!topic.onlyCompacted || disk.log.isEmpty()) {
+            return disk.start;
+        }
+        return topic.disks.values().stream().filter(other -> !other.log.isEmpty()).mapToLong(other -> other.start).min()
+            .orElseThrow();
+    }
+
+    /** Misread on purpose: above the cleaner's checkpoint, its work looks like gaps. */
+    private static Offsets records(Disk disk) {
+        return offsets(disk.stored()).plus(offsets(disk.log.headMap(disk.cleanerCheckpoint).values()));
     }
 
     private static Offsets offsets(Collection<Disk.Message> messages) {

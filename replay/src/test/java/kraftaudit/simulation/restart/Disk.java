@@ -1,6 +1,9 @@
 package kraftaudit.simulation.restart;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** One replica on one broker's disk. */
@@ -9,6 +12,9 @@ final class Disk {
     final TreeMap<Long, Message> log = new TreeMap<>();
     /** Sound batches behind a hole, which the next start discards. */
     final TreeMap<Long, Message> behindHole = new TreeMap<>();
+    /** What compaction has removed. It stays in {@link #log}, as its epoch stays in the file by which followers truncate. */
+    final Set<Message> compacted = new HashSet<>();
+    long cleanerCheckpoint;
     long start;
     long end;
     long highWatermark;
@@ -27,6 +33,7 @@ final class Disk {
     Disk copy() {
         Disk copy = new Disk();
         copy.log.putAll(log);
+        copy.compacted.addAll(compacted);
         copy.start = start;
         copy.end = end;
         copy.highWatermark = highWatermark;
@@ -34,6 +41,15 @@ final class Disk {
         copy.notedEpoch = notedEpoch;
         copy.missedUncleanLeader = missedUncleanLeader;
         return copy;
+    }
+
+    /** The messages that are in the segments, in order. */
+    List<Message> stored() {
+        return log.values().stream().filter(message -> !compacted.contains(message)).toList();
+    }
+
+    long cleanedUpTo() {
+        return compacted.stream().mapToLong(message -> message.offset() + 1).max().orElse(0);
     }
 
     void append(Message message) {
@@ -49,6 +65,8 @@ final class Disk {
     /** As a power loss does: the checkpoint of the high watermark stays. */
     void loseFrom(long offset) {
         log.tailMap(offset).clear();
+        compacted.removeIf(message -> message.offset() >= offset);
+        cleanerCheckpoint = Math.min(cleanerCheckpoint, offset);
         end = Math.max(start, Math.min(end, offset));
         highWatermark = Math.min(highWatermark, end);
     }
@@ -80,7 +98,9 @@ final class Disk {
 
     void fetch(Disk leader, int most) {
         matchEnd(leader);
-        leader.log.tailMap(end).values().stream().limit(most).toList().forEach(this::append);
+        List<Message> fetched = leader.log.tailMap(end).values().stream().limit(most).toList();
+        fetched.forEach(this::append);
+        fetched.stream().filter(leader.compacted::contains).forEach(compacted::add);
         highWatermark = Math.min(end, leader.highWatermark);
     }
 

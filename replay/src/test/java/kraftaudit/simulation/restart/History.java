@@ -41,10 +41,13 @@ final class History {
     /** Whether the operator says which nodes are stopped, and adds the text logs. */
     boolean namesStopped;
     private final Random random;
+    private final boolean cleansUp;
     private final Map<Topic, Map<Integer, Disk>> snapshots = new HashMap<>();
     private final Map<Topic, Assignment> oldMetadata = new HashMap<>();
 
+    /** A negative seed adds {@link Housekeeping}. */
     History(long seed) {
+        cleansUp = seed < 0;
         random = new Random(new SplittableRandom(seed).nextLong());
         cluster = new Cluster(random);
         work(random.nextInt(8));
@@ -85,6 +88,9 @@ final class History {
                 topic.disks.forEach((id, disk) -> disk.checkpoint = cluster.serves(id) && oneIn(3) ? disk.highWatermark
                     : disk.checkpoint);
             }
+        }
+        if (cleansUp) {
+            cluster.topics.forEach(new Housekeeping(cluster)::run);
         }
     }
 

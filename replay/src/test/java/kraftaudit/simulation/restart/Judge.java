@@ -1,5 +1,6 @@
 package kraftaudit.simulation.restart;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +17,9 @@ import kraftaudit.simulation.restart.Disk.Message;
 
 /** Knows which acknowledged messages were on a disk before the plan, and asks afterwards where they are. */
 final class Judge {
+    /** Trying every order is slow, and many partitions differ only in their broker ids. */
+    private static final Map<List<Object>, List<Integer>> PLACES_OF_LEADERS = new ConcurrentHashMap<>();
+
     private final Cluster cluster;
     private final Map<Topic, Set<Message>> onDisks = new HashMap<>();
     /** What the worst order of starts would take without any plan. */
@@ -32,6 +37,7 @@ final class Judge {
             });
             topic.deleted.forEach((broker, disk) -> messages.addAll(unseen.contains(broker) ? List.of() : disk.log.values()));
             messages.removeIf(message -> !topic.acknowledged.contains(message) || message.offset() < topic.expired);
+            messages.removeAll(topic.superseded);
             onDisks.put(topic, messages);
         }
     }
@@ -39,10 +45,7 @@ final class Judge {
     /** @param metadata what the quorum starts with, in which {@code unfenced} are the brokers that seem to run */
     void noteWorstCase(Function<Topic, Assignment> metadata, Set<Integer> unfenced) {
         for (Topic topic : cluster.topics) {
-            Set<Integer> leaders = new HashSet<>();
-            Map<Integer, Integer> stages = new TreeMap<>();
-            topic.assignment.replicas.forEach(id -> stages.put(id, cluster.serves(id) ? 3 : stageOfDead(id, unfenced)));
-            tryEveryOrder(metadata.apply(topic), stages, leaders, new HashSet<>());
+            Set<Integer> leaders = plainLeaders(metadata.apply(topic), unfenced);
             for (Message message : onDisks.get(topic)) {
                 boolean inGap = topic.disks.values().stream()
                     .anyMatch(disk -> message.offset() < disk.end && !disk.log.containsKey(message.offset()));
@@ -51,6 +54,27 @@ final class Judge {
                 }
             }
         }
+    }
+
+    /** Every broker that leads first in some order of a start without a plan. */
+    Set<Integer> plainLeaders(Assignment assignment, Set<Integer> unfenced) {
+        Map<Integer, Integer> stages = new TreeMap<>();
+        assignment.replicas.forEach(id -> stages.put(id, cluster.serves(id) ? 3 : stageOfDead(id, unfenced)));
+        List<Integer> replicas = assignment.replicas;
+        List<Object> question = new ArrayList<>(List.of(assignment.hasElr, assignment.minIsr, assignment.allowsUnclean,
+            assignment.notesAnyLeader, assignment.lastKnownElr.size()));
+        replicas.forEach(id -> question.add(List.of(stages.get(id), cluster.stoppedCleanly.contains(id), assignment.leader == id,
+            assignment.isr.contains(id), assignment.elr.contains(id), assignment.lastKnownElr.contains(id))));
+        return PLACES_OF_LEADERS.computeIfAbsent(question, any -> {
+            Set<Integer> leaders = new HashSet<>();
+            tryEveryOrder(assignment, stages, leaders, new HashSet<>());
+            return leaders.stream().map(replicas::indexOf).toList();
+        }).stream().map(replicas::get).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** The acknowledged messages that were on a disk, and that nobody has asked Kafka to remove. */
+    Set<Message> wanted(Topic topic) {
+        return onDisks.get(topic);
     }
 
     private static int stageOfDead(int broker, Set<Integer> unfenced) {
@@ -77,10 +101,10 @@ final class Judge {
         }
     }
 
-    /** Consumers must get the same messages whoever leads. Only a gap from an earlier crash may stay. */
-    Optional<String> unequal() {
+    /** Consumers must get the same messages whoever leads. A gap may only stay where the plan has named a choice. */
+    Optional<String> unequal(Set<String> named) {
         for (Topic topic : cluster.topics) {
-            if (!cluster.isLed(topic) || topic.disks.values().stream().anyMatch(disk -> disk.synced > 0)) {
+            if (!cluster.isLed(topic) || named.contains(topic.name)) {
                 continue;
             }
             Disk leader = topic.disks.get(topic.assignment.leader);

@@ -3,10 +3,13 @@ package kraftaudit.simulation.restart;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import kraftaudit.replay.crash.Choice;
 import kraftaudit.replay.crash.ClusterAtEnd;
 import kraftaudit.replay.crash.Gate;
 import kraftaudit.replay.crash.Repair;
@@ -23,6 +26,8 @@ final class Trial {
     private final Canary canary;
     private final Advisor advisor;
     private boolean recovering;
+    private final boolean acceptsLoss;
+    private Set<String> accepted = Set.of();
 
     /** How a history ended. */
     enum Ending { PLAIN_START, ONLY_SAVED, REPAIRED, RECOVERED, INTERRUPTED, HELD_FOR_COPIES }
@@ -43,16 +48,20 @@ final class Trial {
         cluster = history.cluster;
         this.canary = canary;
         this.advisor = advisor;
+        acceptsLoss = seed < 0 && seed % 5 == 0;
     }
 
     Result run() {
         for (int attempt = 0; attempt < MOST_PLANS; attempt++) {
             NodeStates states = Signs.of(history, recovering);
-            ClusterAtEnd copies = Copies.of(history, states, recovering);
+            ClusterAtEnd copies = Copies.of(history, states, recovering).acceptingLossIn(accepted);
             Advisor.Advice advice = (recovering ? Advisor.MODEL : advisor).advise(states, canary.seen(copies, history),
                 canary.held(history.held));
             Optional<Repair.Hold> hold = advice.repair().hold();
-            if (hold.isEmpty() && !cluster.isMajority(cluster.running) && !cluster.running.containsAll(advice.toConfirm())) {
+            if (acceptsLoss && accepted.isEmpty() && !named(advice.repair()).isEmpty()) {
+                accepted = named(advice.repair());
+            } else if (hold.isEmpty() && !cluster.isMajority(cluster.running)
+                && !cluster.running.containsAll(advice.toConfirm())) {
                 history.waiting.removeAll(advice.toConfirm());
                 history.namesStopped = true;
             } else if (hold.isEmpty() && (history.namesStopped || canBeFollowed(advice))) {
@@ -65,6 +74,10 @@ final class Trial {
             }
         }
         return new Result(Ending.HELD_FOR_COPIES, Optional.of("the holds do not end"), false);
+    }
+
+    private static Set<String> named(Repair repair) {
+        return repair.choices().stream().map(Choice::partition).collect(Collectors.toSet());
     }
 
     /** The script refuses to change a node that runs. A plan that starts nothing does not help. */
@@ -111,6 +124,8 @@ final class Trial {
             cluster.running.contains(id) || copies.down().contains(id));
         boolean refused = Gate.check(copies, stages).isPresent();
         Judge judge = new Judge(cluster, history.unseen);
+        Map<Topic, PlainStart> plain = new LinkedHashMap<>();
+        cluster.topics.forEach(topic -> plain.put(topic, new PlainStart(history, judge, topic)));
         boolean interrupted = changes > 0 && cluster.random.nextInt(4) == 0;
         if (interrupted) {
             judge.noteWorstCase(topic -> topic.assignment, cluster.unfenced);
@@ -122,8 +137,18 @@ final class Trial {
         }
         Restarting restart = new Restarting(history);
         steps.subList(0, interrupted ? cluster.random.nextInt(changes) : steps.size()).forEach(restart::carryOut);
-        Optional<String> fault = restart.startAll(interrupted).or(() -> judge.lost(restart.saved))
-            .or(() -> interrupted || !knowsWhoIsDown ? Optional.empty() : notServed(repair).or(judge::unequal));
+        Optional<String> fault = restart.startAll(interrupted).or(() -> judge.lost(restart.saved));
+        boolean finished = !interrupted && knowsWhoIsDown;
+        if (finished) {
+            fault = fault.or(() -> notServed(repair)).or(() -> judge.unequal(named(repair)));
+        }
+        for (Topic topic : cluster.topics.stream().filter(cluster::isLed).toList()) {
+            if (finished && !accepted.contains(topic.name)) {
+                fault = fault.or(() -> plain.get(topic).beatsFinishedPlan(named(repair).contains(topic.name), restart.saved));
+            } else {
+                fault = fault.or(plain.get(topic)::beatsUnfinishedPlan);
+            }
+        }
         return new Result(interrupted ? Ending.INTERRUPTED : ending(repair), fault, refused);
     }
 
@@ -152,8 +177,11 @@ final class Trial {
             boolean allSeen = Collections.disjoint(history.unseen, topic.disks.keySet());
             boolean completeIsBack = back.stream().map(topic.disks::get).anyMatch(own -> topic.disks.values().stream()
                 .allMatch(other -> other.end <= own.end && own.log.values().containsAll(other.log.values())));
+            // No file tells what compaction or an earlier policy has removed from what a crash has.
+            boolean looksIncomplete = back.stream().map(topic.disks::get)
+                .anyMatch(disk -> !disk.compacted.isEmpty() || topic.onlyCompacted && disk.start > 0);
             boolean mayWait = back.size() < topic.disks.size() && !cluster.isLed(topic)
-                && (repair.controllers().isEmpty() || !completeIsBack || !allSeen);
+                && (repair.controllers().isEmpty() || !completeIsBack || !allSeen || looksIncomplete);
             if (!inSync && !mayWait) {
                 return Optional.of(topic.name + " is offline, or a replica does not come back into sync");
             }

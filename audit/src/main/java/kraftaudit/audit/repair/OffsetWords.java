@@ -1,4 +1,4 @@
-package kraftaudit.audit.start;
+package kraftaudit.audit.repair;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,14 +11,14 @@ import kraftaudit.replay.crash.Loss;
 import kraftaudit.replay.crash.Offsets;
 
 /** Names every offset of a loss. */
-final class OffsetWords {
+public final class OffsetWords {
     private static final int MOST_SHOWN = 8;
 
     private OffsetWords() {
     }
 
     /** Such as {@code offsets 56 to 63 and 78}. */
-    static String of(Offsets records) {
+    public static String of(Offsets records) {
         Offsets plain = records.plain();
         return (plain.count() == 1 ? "offset " : "offsets ")
             + English.and(plain.stretches().stream().map(OffsetWords::range).toList());
@@ -32,12 +32,12 @@ final class OffsetWords {
     }
 
     /** Such as {@code orders-0 offsets 56 to 63; orders-1 offset 7}. */
-    static String all(Map<String, Offsets> records) {
+    public static String all(Map<String, Offsets> records) {
         return first(records, records.size());
     }
 
     /** The same for a screen. The findings have the rest. */
-    static String some(Map<String, Offsets> records) {
+    public static String some(Map<String, Offsets> records) {
         int more = records.size() - MOST_SHOWN;
         return more <= 0 ? all(records)
             : first(records, MOST_SHOWN) + "; and offsets of " + English.count(more, "more partition") + " (see audit --details)";
@@ -48,12 +48,12 @@ final class OffsetWords {
             .collect(Collectors.joining("; "));
     }
 
-    static Map<String, Offsets> byPartition(List<Loss> losses) {
+    public static Map<String, Offsets> byPartition(List<Loss> losses) {
         return losses.stream().collect(Collectors.toMap(Loss::partition, Loss::records, Offsets::plus, LinkedHashMap::new));
     }
 
     /** What it means to lose records of Kafka's own topics, if some of these partitions belong to them. */
-    static List<String> meaning(Collection<String> partitions) {
+    public static List<String> meaning(Collection<String> partitions) {
         List<String> sentences = new ArrayList<>();
         if (partitions.stream().anyMatch(name -> name.matches("__consumer_offsets-[0-9]+"))) {
             sentences.add("A loss in __consumer_offsets sets consumer groups back, so that they read some messages again.");
