@@ -20,6 +20,7 @@ import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.QuorumSpan;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.changes.ClusterChanges;
 import kraftaudit.audit.changes.KnownMoment;
 import kraftaudit.audit.changes.LoggedChange;
@@ -28,6 +29,7 @@ import kraftaudit.audit.files.ArchiveLimits;
 import kraftaudit.audit.files.ArchiveRefused;
 import kraftaudit.audit.files.Archives;
 import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.reader.NothingFound;
 import kraftaudit.reader.capture.CaptureFinder;
@@ -162,6 +164,11 @@ public final class KraftAudit implements AutoCloseable {
      */
     public List<QuorumSpan> quorum(CaptureHistory cluster, long highWatermark) throws IOException {
         return quorum(cluster).stream().filter(span -> span.first() <= highWatermark && highWatermark <= span.last()).toList();
+    }
+
+    /** Every change of the voters with its outcome, the oldest first. Truncated and aborted ones show only in text logs. */
+    public List<Reconfiguration> voterChanges(CaptureHistory cluster) {
+        return Reconfigurations.of(capture.analysis(cluster)).all();
     }
 
     private QuorumTable table(CaptureHistory cluster) throws IOException {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kraftaudit.audit.answers.LogSpan;
+import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Assumption;
@@ -27,12 +32,13 @@ import kraftaudit.simulation.SimulatedCapture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the answer for every high watermark of every branch with what happened. {@code -Dhistories=N -Dseed=FIRST} turns it
- * into a campaign, which prints its counts.
+ * Compares the answer for every high watermark of every branch, and for times before, within and after the copies, with what
+ * happened. {@code -Dhistories=N -Dseed=FIRST} turns it into a campaign, which prints its counts.
  */
 class WatermarkSimulationTest {
     private final List<String> faults = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
+    private ByTime clock = Watermarks::atTime;
 
     @Test
     void noAnswerIsFalse() {
@@ -43,7 +49,7 @@ class WatermarkSimulationTest {
         }
         assertEquals(List.of(), faults.stream().limit(20).toList(), () -> faults.size() + " captures have false answers");
         for (String tried : List.of("answers PROVEN", "answers UNPROVEN", "answers LOST", "answers only durable",
-            "answers in a split", "unknown voters",
+            "answers in a split", "unknown voters", "times BEFORE", "times within", "times AFTER", "answers by time COMMITTED",
             "changes in progress", "captures that begin late", "captures with static quorums grown",
             "captures with static quorums shrunk", "captures with upgrades to kraft.version 1")) {
             assertTrue(counts.containsKey(tried), () -> tried + " was not tried: " + counts);
@@ -66,6 +72,20 @@ class WatermarkSimulationTest {
     void takingDurableRecordsForAReachedHighWatermarkIsCaught() {
         assertIsCaught(answer -> new VoterAnswer(answer.branch(), answer.span(), answer.below(), answer.below() == Status.PROVEN,
             answer.disputed(), answer.bootstrap(), answer.assumed(), answer.actedOn()));
+    }
+
+    @Test
+    void theEndOfTheLogForAllLaterTimesIsCaught() {
+        clock = (cluster, time) -> Watermarks.atTime(cluster,
+            Math.min(time, LogSpan.of(cluster).map(span -> span.end().toEpochMilli()).orElse(time)));
+        assertIsCaught(UnaryOperator.identity());
+    }
+
+    @Test
+    void votersThatWereOnlyWrittenByThenAreCaught() {
+        clock = (cluster, time) -> Watermarks.atTime(cluster, time).stream().map(then -> new AnswerThen(
+            then.latest().span().from(), then.atMost(), then.earliest(), then.latest(), then.onTrack(), then.pending())).toList();
+        assertIsCaught(UnaryOperator.identity());
     }
 
     /** The change at 27 followed before the one at 26 was committed. Two of four voters were stopped without either. */
@@ -148,8 +168,64 @@ class WatermarkSimulationTest {
                     fault.excuse().ifPresentOrElse(excuses::add, () -> wrong.add(fault.what() + " at " + asked.highWatermark())));
             }
         }
+        for (SimulatedCapture.Then then : capture.moments()) {
+            for (AnswerThen answer : answersAt(cluster, then.time())) {
+                byTime(capture, cluster, then, answer).ifPresent(fault ->
+                    fault.excuse().ifPresentOrElse(excuses::add, () -> wrong.add(fault.what() + " at " + then)));
+            }
+        }
         excuses.forEach(excuse -> count("captures with a false answer, because " + excuse));
         wrong.stream().findFirst().ifPresent(first -> faults.add(first + ": " + capture + "\n"));
+    }
+
+    private List<AnswerThen> answersAt(CaptureHistory cluster, long time) {
+        try {
+            for (Branch main : cluster.main().stream().toList()) {
+                count("times " + new Watermarks(cluster, main).outside(time).map(Enum::name).orElse("within"));
+            }
+            return clock.at(cluster, time);
+        } catch (IOException gone) {
+            throw new UncheckedIOException(gone);
+        }
+    }
+
+    private interface ByTime {
+        List<AnswerThen> at(CaptureHistory cluster, long time) throws IOException;
+    }
+
+    /** A split quorum has no single high watermark to compare with. */
+    private Optional<Fault> byTime(SimulatedCapture capture, CaptureHistory cluster, SimulatedCapture.Then then,
+        AnswerThen answer) {
+        if (capture.isOutside(then.time())) {
+            return Optional.of(new Fault("an answer outside the copies", Optional.empty()));
+        }
+        count("answers by time " + answer.standing());
+        if (answer.standing() != Standing.COMMITTED || !capture.hasOneHistory()) {
+            return Optional.empty();
+        }
+        long last = Math.max(0, then.committedEnd() - 1);
+        Optional<List<Integer>> truth = capture.votersOf(last, capture.committedEpoch(last));
+        boolean inBounds = answer.atLeast() <= then.committedEnd() && then.committedEnd() <= answer.atMost();
+        if (inBounds && (truth.isEmpty() || truth.equals(answer.latest().ids()))) {
+            return Optional.empty();
+        }
+        Optional<String> excuse = anyFalseProof(capture, cluster);
+        if (inBounds && capture.isMiswritten() && answer.latest().span().assumptions().contains(Assumption.LATEST_VOTERS)) {
+            excuse = Optional.of("a node wrote older voters into its checkpoint");
+        }
+        // Such a proof can have become true by the time of the capture.
+        Branch branch = answer.latest().branch();
+        Optional<String> early = branch.proofs().stream()
+            .filter(proof -> proof.endOffset() == answer.atLeast() && proof.endOffset() > then.committedEnd())
+            .flatMap(proof -> capture.brokenAssumption(branch, proof).stream()).findFirst();
+        return Optional.of(new Fault("voters " + answer.latest().ids() + " between " + answer.atLeast() + " and "
+            + answer.atMost() + ", not " + truth, excuse.or(() -> early)));
+    }
+
+    /** Any false proof can exclude a record, or contradict a true one. */
+    private static Optional<String> anyFalseProof(SimulatedCapture capture, CaptureHistory cluster) {
+        return cluster.branches().stream().flatMap(branch -> branch.proofs().stream()
+            .flatMap(proof -> capture.excuse(branch, proof).stream())).findFirst();
     }
 
     /** @param below LOST if the number is said not to have been a high watermark */
@@ -207,9 +283,7 @@ class WatermarkSimulationTest {
         if (wrong && asked.below() == Status.PROVEN) {
             return Optional.of(new Fault("PROVEN", falseProof(asked)));
         }
-        // Any false proof can exclude a record, or contradict a true one.
-        Optional<String> excuse = asked.cluster().branches().stream().flatMap(branch -> branch.proofs().stream()
-            .flatMap(proof -> capture.excuse(branch, proof).stream())).findFirst();
+        Optional<String> excuse = anyFalseProof(capture, asked.cluster());
         return Optional.of(wrong ? new Fault("LOST", excuse.or(() -> capture.whyItSeemsLost(offset, asked.epoch())))
             : new Fault("a split", excuse));
     }

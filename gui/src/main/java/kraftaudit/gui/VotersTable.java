@@ -4,11 +4,16 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Branch;
 
@@ -20,35 +25,50 @@ final class VotersTable {
     static RowTable<QuorumLine> of(Exploration exploration, WindowServices services) {
         RowTable<QuorumLine> table = new RowTable<>("voters", "row", List.of(
             Column.time("From", QuorumLine::from),
-            Column.text("High watermarks", QuorumLine::highWatermarks).orderedBy(Comparator.comparingLong(VotersTable::first)),
+            Column.text("High watermarks", QuorumLine::highWatermarks)
+                .orderedBy(Comparator.comparingLong(line -> first(line).orElse(0))),
             Column.text("Voters", QuorumLine::voters),
-            Column.text("Proof", QuorumLine::proof),
+            Column.text("Change", QuorumLine::change),
+            Column.text("Outcome", QuorumLine::outcome),
             Column.text("Cluster id check", QuorumLine::check),
-            Column.text("What changed", QuorumLine::change)), services.queries(), services.saver());
-        Consumer<QuorumLine> go = line -> line.aside().ifPresentOrElse(
-            change -> exploration.inspect(new Focus.OfTransition(change)), () -> exploration.goTo(first(line) - 1));
+            Column.text("Evidence", line -> line.cause().map(Reconfiguration::evidence).orElse(""))), services.queries(),
+            services.saver());
+        Optional<QuorumTable> quorum = exploration.explorer().table();
+        List<Transition> lost = quorum.map(QuorumTable::lost).orElse(List.of());
+        Consumer<QuorumLine> go = line -> record(line, lost).ifPresentOrElse(
+            change -> exploration.inspect(new Focus.OfTransition(change)),
+            () -> first(line).ifPresent(first -> exploration.goTo(first - 1)));
         table.onRow(go, go, QuorumLine::isTrouble);
 
         ClusterViewModel model = exploration.model();
-        List<QuorumLine> lines = exploration.explorer().table().map(QuorumLines::all).orElse(List.of());
-        String proven = model.report().cluster().main().map(QuorumWords::provenUpTo).orElse("");
+        List<QuorumLine> lines = quorum.map(QuorumLines::ofVoters).orElse(List.of());
+        String proven = model.report().cluster().main().map(QuorumWords::provenUpTo).orElse("")
+            + quorum.flatMap(QuorumTable::blindSpot).map(sentence -> " " + sentence).orElse("");
         table.show(() -> new RowTable.Rows<>(lines, "in the whole capture. " + proven));
-        Runnable follow = () -> table.follow(atCursor(lines, model));
+        Runnable follow = () -> table.follow(atCursor(lines, lost, model));
         model.cursor().addListener((of, old, now) -> follow.run());
         model.selected().addListener((of, old, now) -> follow.run());
         return table;
     }
 
-    private static long first(QuorumLine line) {
-        return line.aside().map(change -> change.offset() + 1).orElseGet(() -> line.row().orElseThrow().first().orElse(0));
+    /** Empty for an aborted change, which has no place in the log. */
+    private static OptionalLong first(QuorumLine line) {
+        return line.row().map(QuorumRow::first)
+            .orElseGet(() -> line.cause().orElseThrow().offset().stream().map(offset -> offset + 1).findFirst());
+    }
+
+    /** The record of a lost change, if a copy still holds it. */
+    private static Optional<Transition> record(QuorumLine line, List<Transition> lost) {
+        return line.cause().flatMap(cause -> lost.stream().filter(one -> cause.offset().equals(OptionalLong.of(one.offset()))
+            && cause.epoch().equals(OptionalInt.of(one.appended().epoch()))).findFirst());
     }
 
     /** On a lost branch that is its latest change before the cursor, if it has one. */
-    private static Optional<QuorumLine> atCursor(List<QuorumLine> lines, ClusterViewModel model) {
+    private static Optional<QuorumLine> atCursor(List<QuorumLine> lines, List<Transition> lost, ClusterViewModel model) {
         long h = model.cursor().get();
         List<String> aside = model.branchAtCursor().filter(branch -> !branch.isMain()).map(Branch::holders).orElse(List.of());
-        return lines.stream().filter(line -> first(line) <= h)
-            .filter(line -> line.aside().filter(change -> !Collections.disjoint(change.holders(), aside)).isPresent())
+        return lines.stream().filter(line -> first(line).orElse(0) <= h)
+            .filter(line -> record(line, lost).filter(change -> !Collections.disjoint(change.holders(), aside)).isPresent())
             .reduce((earlier, later) -> later)
             .or(() -> lines.stream().filter(line -> line.row().filter(row -> row.holds(h)).isPresent())
                 .max(Comparator.comparing(line -> line.row().flatMap(QuorumRow::facts).map(facts -> facts.voters().branch())

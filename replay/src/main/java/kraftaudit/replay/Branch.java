@@ -28,6 +28,8 @@ public final class Branch {
     private final ProofIndex index;
     private final long provenEnd;
     private final long exposedEnd;
+    private final long firmEnd;
+    private final long firmExposedEnd;
     private final long usurped;
 
     Branch(HeldOffsets held, LogState state, List<String> copies, List<String> holders, OptionalLong forkOffset, boolean apart,
@@ -48,6 +50,9 @@ public final class Branch {
         this.index = new ProofIndex(held, proofs, Stream.concat(contradictions.stream(), looseEnds().stream()).toList());
         this.provenEnd = proofs.stream().mapToLong(Proof::endOffset).max().orElse(0);
         this.exposedEnd = proofs.stream().filter(p -> p.kind().exposed()).mapToLong(Proof::endOffset).max().orElse(0);
+        this.firmEnd = proofs.stream().filter(Proof::isFirm).mapToLong(Proof::endOffset).max().orElse(0);
+        this.firmExposedEnd = proofs.stream().filter(p -> p.isFirm() && p.kind().exposed()).mapToLong(Proof::endOffset).max()
+            .orElse(0);
         this.usurped = MinorityLeader.last(state).map(leader -> leader.at().event().at().offset()).orElse(Long.MAX_VALUE);
     }
 
@@ -166,6 +171,9 @@ public final class Branch {
 
     /** Exclusive end of the proven records in {@code [from, to)}, which no gap interrupts; {@code from} if there are none. */
     public long provenEndWithin(long from, long to) {
+        if (to > from && isProven(to - 1)) {
+            return to;
+        }
         return Stream.concat(Stream.of(to), proofs.stream().map(Proof::endOffset))
             .filter(end -> end > from && end <= to && isProven(end - 1)).max(Long::compare).orElse(from);
     }
@@ -185,6 +193,11 @@ public final class Branch {
     /** Exclusive end of the records that a leader provably exposed as committed, 0 if there are none. */
     public long exposedEnd() {
         return exposedEnd;
+    }
+
+    /** Like {@link #exposedEnd} or {@link #provenEnd}, by the {@link Proof#isFirm firm} proofs alone. */
+    public long firmEnd(boolean exposed) {
+        return exposed ? firmExposedEnd : firmEnd;
     }
 
     /** Whether a proven record of this branch has the same offset in another epoch, or a lower offset in a higher epoch, or a

@@ -182,6 +182,7 @@ final class Disks {
     Node wipe(Node node) {
         Node fresh = new Node(node.id, node.generation + 1, node.controller);
         fresh.up = false;
+        fresh.formatted = cluster.time();
         fresh.strong = node.strong;
         fresh.log.forgetful = node.log.forgetful;
         fresh.endpoint = node.endpoint;

@@ -50,6 +50,8 @@ final class Node {
     boolean strong;
     /** Number of its configured endpoint. */
     int endpoint;
+    /** When its disk was formatted, if that is not its first one. */
+    long formatted;
     int group;
     boolean fetching;
     /** Number of its latest fetch. Responses to earlier ones are ignored. */

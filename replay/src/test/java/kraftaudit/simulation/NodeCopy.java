@@ -143,6 +143,9 @@ final class NodeCopy {
             byte[] bytes = part.bytes();
             directory.inLog(Checkpoints.partName(part.end(), part.epoch(), 4711), Arrays.copyOf(bytes, bytes.length / 2));
         }
+        if (node.controller && node.generation > 1) {
+            directory.file("bootstrap.checkpoint", Checkpoints.fixed(0, 0, node.formatted, new Entry.Level(7).value()));
+        }
         zero.ifPresent(voters -> directory.checkpoint(0, 0,
             Checkpoints.dynamic(0, Cluster.START, Cluster.START, voters.written())));
         if (epoch > 0) {

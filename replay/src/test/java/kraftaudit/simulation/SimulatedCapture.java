@@ -2,12 +2,14 @@ package kraftaudit.simulation;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kraftaudit.reader.DirectoryScan;
 import kraftaudit.replay.Branch;
@@ -79,6 +81,24 @@ public final class SimulatedCapture {
         return history.cluster.truth.votersOf(offset, epoch).map(set -> set.ids().stream().sorted().toList());
     }
 
+    /** A time, and the end of the committed log then. */
+    public record Then(long time, long committedEnd) {
+    }
+
+    /** Moments of the whole history, also before and after the capture: some at even intervals, and all with a commit. */
+    public List<Then> moments() {
+        Truth truth = history.cluster.truth;
+        return IntStream.concat(IntStream.iterate(0, at -> at <= history.cluster.step, at -> at + 97), truth.commitSteps())
+            .mapToObj(step -> new Then(history.cluster.timeOf(step), truth.committedEnd(step))).toList();
+    }
+
+    /** Whether a time is before or after all copied records. */
+    public boolean isOutside(long time) {
+        LongSummaryStatistics copied = capture.nodes.stream().flatMap(copy -> copy.batches().stream())
+            .mapToLong(batch -> batch.time).summaryStatistics();
+        return time < copied.getMin() || time > copied.getMax();
+    }
+
     /** The ids of the voters that elected the leader of an epoch. */
     public List<Integer> electorate(int epoch) {
         return history.cluster.truth.electorates.get(epoch).ids().stream().sorted().toList();
@@ -111,6 +131,11 @@ public final class SimulatedCapture {
         return judge.fault(claim).flatMap(fault -> judge.excuse(claim));
     }
 
+    /** An assumption that a proof names, and that the history broke without a trace. */
+    public Optional<String> brokenAssumption(Branch branch, Proof proof) {
+        return judge.excuse(Claim.of(branch, proof));
+    }
+
     /** Why a record that was reached can seem lost, if the history has a reason that no copy shows. */
     public Optional<String> whyItSeemsLost(long offset, int epoch) {
         Voters splitOff = history.cluster.splitOff;
@@ -118,6 +143,13 @@ public final class SimulatedCapture {
             && copy.lists(splitOff));
         if (history.cluster.isSplit() && !shown) {
             return Optional.of("some static voters got another list, and no copy shows it");
+        }
+        Truth truth = history.cluster.truth;
+        if (history.strained() && !history.cluster.isSplit() && !truth.isExposedLost() && !truth.isForgotten()) {
+            // The copy of a new disk shows when it was formatted.
+            boolean allCopied = history.cluster.nodes.stream().filter(node -> node.controller && node.generation > 1)
+                .allMatch(node -> node.generation == 2 && capture.nodes.stream().anyMatch(copy -> copy.node == node));
+            return allCopied ? Optional.empty() : Optional.of("a voter came back empty, and that disk was not copied");
         }
         return history.cluster.truth.isExposedLost() ? Optional.of("a single voter lost records that it had not synced")
             : judge.excuse(new Claim("", false, offset, epoch));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * What really happened: which records the high watermark of some leader has passed, and with which logs leaders were elected.
@@ -67,6 +68,10 @@ final class Truth {
      */
     Optional<Voters> votersBelow(long highWatermark) {
         return Optional.ofNullable(voters.lowerEntry(highWatermark)).map(Map.Entry::getValue);
+    }
+
+    IntStream commitSteps() {
+        return committedEnds.stream().mapToInt(end -> (int) end[0]);
     }
 
     List<Elected> elections() {

@@ -62,15 +62,32 @@ public record CommittedVoters(List<Integer> ids, String reason) implements Answe
             .flatMap(VoterSpan::voters)
             .filter(set -> !set.ids().equals(voters.get().ids()))
             .map(set -> "; a change to " + English.list(List.copyOf(set.ids())) + " is undecided").orElse("");
-        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, span.get(), brief) + pending + settings
+        return new CommittedVoters(List.copyOf(voters.get().ids()), reason(history, main, firstOfSame(main, span.get()), brief)
+            + pending + settings
             + (BeyondCopies.of(history, recovery).isPresent() ? ", but the end of the log is missing and may contain a change"
             : ""));
+    }
+
+    /** A record that repeats the voters changes nothing. */
+    private static VoterSpan firstOfSame(Branch main, VoterSpan span) {
+        VoterSpan first = span;
+        for (int i = main.spans().indexOf(span) - 1; i >= 0; i--) {
+            VoterSpan earlier = main.spans().get(i);
+            if (!earlier.voters().equals(span.voters()) || !earlier.status().equals(Optional.of(Status.PROVEN))) {
+                break;
+            }
+            first = earlier;
+        }
+        return first;
     }
 
     private static String reason(CaptureHistory history, Branch main, VoterSpan span, boolean brief) {
         if (span.source() == VoterSource.STATIC) {
             boolean fromFiles = main.staticVoters().claim().filter(claim -> claim.source().equals(span.why())).isPresent()
                 && history.options().staticVoters().isEmpty();
+            if (fromFiles && new Watermarks(history, main).evenIfLost(span.to()).filter(VoterAnswer::assumed).isPresent()) {
+                return "a static quorum, by the setting at the last start";
+            }
             return "a static quorum, " + (fromFiles ? "as listed in quorum-state" : "known from " + span.why());
         }
         Optional<Cause> record = span.record().filter(cause -> cause.kind() != Cause.Kind.ZERO_CHECKPOINT);

@@ -9,6 +9,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
@@ -58,18 +60,26 @@ public final class Describe {
             .map(answer -> new Describe(history, answer.branch()).at(highWatermark)).toList();
     }
 
-    /**
-     * The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then.
-     *
-     * @param highWatermark that of the main branch at that time
-     */
-    static List<Description> atTime(CaptureHistory history, long time, long highWatermark) throws IOException {
+    /** The answers at a time, in milliseconds since 1970. Each side of a split has its own high watermark then. */
+    static List<Description> atTime(CaptureHistory history, long time) throws IOException {
         List<Description> answers = new ArrayList<>();
-        for (AnswerThen then : Watermarks.atTime(history, time, highWatermark)) {
+        for (AnswerThen then : Watermarks.atTime(history, time)) {
             Describe describe = new Describe(history, then.latest().branch());
             answers.add(describe.byThen(describe.atTime(time, then.atMost()), then));
         }
+        if (answers.isEmpty() && history.main().isPresent()) {
+            Describe describe = new Describe(history, history.main().get());
+            describe.watermarks.outside(time).map(describe::notExamined).ifPresent(answers::add);
+        }
         return answers;
+    }
+
+    private Description notExamined(Outside outside) {
+        String why = Standing.NOT_EXAMINED.word() + ": " + outside.why();
+        return new Description(BranchName.of(branch), OptionalLong.empty(), 0, Optional.empty(), List.of(),
+            new Description.Bounds(0, 0, Optional.empty(), Optional.empty(), List.of()), OptionalInt.empty(), Optional.empty(),
+            new Description.Empty(why), new Description.Current(Optional.empty(), false, why), List.of(), OptionalLong.empty(),
+            List.of());
     }
 
     /** The highest high watermark that can be asked for. */
@@ -112,12 +122,10 @@ public final class Describe {
             return withoutHighWatermark(plain, epoch, "the leader had just been elected, and nothing shows that it knew its "
                 + "high watermark yet");
         }
-        for (Branch tail : history.branches()) {
-            if (!goesOn && tail.forkOffset().equals(OptionalLong.of(highWatermark))
-                && tail.held().epochAt(highWatermark).equals(epoch)) {
-                return description(plain.asked(), highWatermark, epoch, plain.committed(),
-                    current(tail, new Watermarks(history, tail).endAt(time) - 1), OptionalLong.empty());
-            }
+        Optional<Branch> tail = watermarks.tail(highWatermark);
+        if (tail.isPresent()) {
+            return description(plain.asked(), highWatermark, epoch, plain.committed(),
+                current(tail.get(), new Watermarks(history, tail.get()).endAt(time) - 1), OptionalLong.empty());
         }
         return plain;
     }

@@ -41,10 +41,10 @@ public record Described(CaptureHistory cluster, List<Description> answers, List<
      * These answers for a time, at which there may have been no leader, or one that did not know its high watermark yet.
      *
      * @param time          milliseconds since 1970
-     * @param highWatermark that of the main branch at that time
+     * @param highWatermark is not used, because it follows from the time
      * @throws IOException if a file can no longer be read
      */
     public Described atTime(long time, long highWatermark) throws IOException {
-        return new Described(cluster, Describe.atTime(cluster, time, highWatermark), strains, stopped, true);
+        return new Described(cluster, Describe.atTime(cluster, time), strains, stopped, true);
     }
 }

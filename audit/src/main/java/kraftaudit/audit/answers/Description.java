@@ -61,7 +61,7 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
     public record Recorded(VoterSpan span) implements Committed {
     }
 
-    /** A static quorum: no record names the voters, so the set is empty; KIP-1204 does not say what a server would answer. */
+    /** A static quorum: its elections or its settings name the voters. KIP-1204 does not say what a server would answer. */
     public record Fixed(VoterSpan span) implements Committed {
     }
 
@@ -77,6 +77,14 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
      * @param source a clause without a full stop that says where they are known from
      */
     public record Current(Optional<VoterSet> voters, boolean fixed, String source) {
+    }
+
+    /** The committed voters; empty if they are unknown. Static voters have only their ids. */
+    public Optional<VoterSet> committedVoters() {
+        if (committed instanceof Fixed fixed) {
+            return fixed.span().voters();
+        }
+        return committed instanceof Recorded recorded ? recorded.span().voters() : Optional.empty();
     }
 
     /** The nodes of the current voters. */

@@ -85,8 +85,8 @@ public record Readiness(State state, List<String> obstacles, String reason) impl
     Answer brief(ClusterReport report) {
         return new NodeAnswer(CHECK, asCheck().answer(), switch (state) {
             case NOT_NEEDED -> ClusterIdNow.of(CheckedLog.undated(report)).level()
-                .map(level -> "metadata.version " + MetadataVersions.name(level) + " has no cluster id record, see KIP-1262")
-                .orElse("no metadata.version is set yet");
+                .map(level -> "metadata.version " + MetadataVersions.name(level))
+                .orElse("no metadata.version is set yet") + "; " + ClusterIdWords.agreement(report.analysis());
             case RECORDED -> report.cluster().clusterIds().isEmpty() ? reason : "the cluster id is recorded as KIP-1262 requires";
             case BROKEN -> ClusterIdWords.reason(CheckedLog.undated(report)).orElse(reason);
             case UNKNOWN -> reason;

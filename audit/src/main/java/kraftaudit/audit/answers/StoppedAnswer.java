@@ -2,11 +2,14 @@ package kraftaudit.audit.answers;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Replay;
 import kraftaudit.replay.ReplayOptions;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.copy.Cause;
 
 /**
  * What else would be decided if every node was stopped when it was copied, which only the person who runs the audit may know.
@@ -38,11 +41,11 @@ public record StoppedAnswer(long provenEnd, long provenEndThen, List<Transition>
         if (then.main().isEmpty()) {
             return Optional.empty();
         }
-        List<Transition> decidedNow = Transitions.of(history).stream().filter(t -> t.status() != Status.UNPROVEN).toList();
+        Set<Cause> decidedNow = Transitions.of(history).stream().filter(t -> t.status() != Status.UNPROVEN)
+            .map(Transition::appended).collect(Collectors.toSet());
         List<Transition> decided = Transitions.of(then).stream().filter(t -> t.status() != Status.UNPROVEN)
             .filter(t -> history.status(t.offset(), t.appended().epoch()) == Status.UNPROVEN)
-            .filter(t -> decidedNow.stream().noneMatch(now -> now.appended().equals(t.appended())
-            && now.change().equals(t.change()))).toList();
+            .filter(t -> !decidedNow.contains(t.appended())).toList();
         long now = history.main().get().provenEnd();
         long end = then.main().get().provenEnd();
         return end > now || !decided.isEmpty() ? Optional.of(new StoppedAnswer(now, end, decided)) : Optional.empty();

@@ -10,6 +10,7 @@ public final class CaseFiles {
         always("columns.html", "What each column of the CSV files means."),
         always("quorum.csv", "The table of page one, with every row of the main branch."),
         always("quorum-branches.csv", "The same table for the other side of a split, and for other logs that are not lost."),
+        always("voter-changes.csv", "Every change of the voters, with its outcome and its evidence."),
         always("diagnoses.csv", "What is wrong, the most urgent first."),
         always("plan.csv", "What to do, in order."),
         always("fix.sh", "The commands for the steps of the plan before an upgrade."),

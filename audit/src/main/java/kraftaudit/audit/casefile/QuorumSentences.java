@@ -10,21 +10,21 @@ import kraftaudit.audit.English;
 import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.MetadataVersions;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.When;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck;
-import kraftaudit.audit.quorum.rows.ClusterIdWords;
-import kraftaudit.audit.quorum.QuorumLine;
-import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
-import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.words.Names;
 import kraftaudit.audit.words.TimeWords;
 import kraftaudit.reader.record.Profile;
+import kraftaudit.replay.Assumption;
 
 /** The central table of one cluster, summed up in a sentence for each question of an auditor. */
 public final class QuorumSentences {
@@ -136,10 +136,11 @@ public final class QuorumSentences {
             : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
                 + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
-        boolean isStatic = latest.span().status().isEmpty();
+        boolean isStatic = known.stream().anyMatch(row -> row.facts().orElseThrow().voters().assumed())
+            && latest.span().status().isEmpty() || latest.isElected() && !latest.isProven();
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
         String proof = onlyDurable ? " These voters can no longer be lost, but the copies do not show when they took effect."
-            : " This is proven.";
+            : " This is proven" + assuming(latest, last.first().orElseThrow()) + ".";
         text += isStatic ? " They come from the settings of the nodes." : proof;
         if (examined.get(examined.size() - 1) != known.get(known.size() - 1)) {
             text += " For the end of the log, the voters are not proven.";
@@ -153,12 +154,19 @@ public final class QuorumSentences {
             text += Split.all(cluster.report().cluster()).stream().map(split -> " " + split.sentence())
                 .collect(Collectors.joining());
         }
-        List<QuorumLine> lost = QuorumLines.all(cluster.table()).stream().filter(line -> line.aside().isPresent()).toList();
+        List<Reconfiguration> lost = cluster.table().changes().stream()
+            .filter(change -> change.outcome() == Reconfiguration.Outcome.LOST).toList();
         if (lost.isEmpty()) {
             return text;
         }
+        Reconfiguration lastLost = lost.get(lost.size() - 1);
         return text + (lost.size() == 1 ? " One change was written and then lost: " : " " + Names.number(lost.size())
-            + " changes were written and then lost, the latest being ") + lost.get(lost.size() - 1).change() + ".";
+            + " changes were written and then lost, the latest being ") + lastLost.summary() + "; " + lastLost.reason() + ".";
+    }
+
+    private static String assuming(VoterAnswer answer, long highWatermark) {
+        List<String> assumed = answer.assumptions(highWatermark).stream().map(Assumption::text).toList();
+        return assumed.isEmpty() ? "" : ", provided that " + English.and(assumed);
     }
 
     /** The voters of a row are proven by their own record. Later records need a proof of their own. */

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kraftaudit.audit.answers.LogSpan;
 import kraftaudit.audit.answers.Moment;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.changes.MissingLog;
+import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.typed.MomentNotes;
-import kraftaudit.audit.watermarks.AnswerThen;
-import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.CaptureHistory;
 import picocli.CommandLine.Option;
 
@@ -66,19 +66,24 @@ final class AtOption {
     OptionalLong time(CaptureHistory cluster) throws IOException {
         OptionalLong time = at.isPresent() ? at.get().time(cluster) : OptionalLong.empty();
         boolean second = at.filter(moment -> !(moment instanceof Moment.Before) && moment.unit().toMillis() == 1000).isPresent();
-        return time.stream().map(start -> second ? start + 999 : start).findFirst();
+        if (time.isEmpty() || !second) {
+            return time;
+        }
+        // The second in which the log ends is one of the log.
+        long start = time.getAsLong();
+        long end = LogSpan.of(cluster).orElseThrow().end().toEpochMilli();
+        return OptionalLong.of(start <= end ? Math.min(end, start + 999) : start + 999);
     }
 
-    /** The answer of each branch, if a time was asked for. */
-    List<AnswerThen> answersThen(List<CaptureHistory> clusters, OptionalLong highWatermark) throws IOException {
-        List<AnswerThen> answers = new ArrayList<>();
+    /** What was asked for, with the answer of each branch if it is a time. */
+    AskedFor asked(List<CaptureHistory> clusters, OptionalLong highWatermark) throws IOException {
         for (CaptureHistory cluster : clusters) {
             OptionalLong time = time(cluster);
-            if (time.isPresent() && !isInGap(cluster)) {
-                answers.addAll(Watermarks.atTime(cluster, time.getAsLong(), highWatermark.orElseThrow()));
+            if (time.isPresent()) {
+                return AskedFor.time(cluster, time.getAsLong(), highWatermark.orElseThrow());
             }
         }
-        return answers;
+        return new AskedFor(highWatermark, List.of(), Optional.empty());
     }
 
     private boolean isInGap(CaptureHistory cluster) throws IOException {

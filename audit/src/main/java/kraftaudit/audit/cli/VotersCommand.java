@@ -21,6 +21,8 @@ import kraftaudit.audit.report.VotersCsv;
 import kraftaudit.audit.report.VotersText;
 import kraftaudit.audit.rules.Rules;
 import kraftaudit.audit.shell.Formats;
+import kraftaudit.audit.voters.ChangeListText;
+import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
 import kraftaudit.audit.voters.QuorumText;
 import kraftaudit.audit.watermarks.AnswerThen;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Option;
         "High watermark h means that every record at an offset below h is committed.", ""},
     footer = {"", "Examples:", "  kraft-audit voters /captures/incident-42",
     "  kraft-audit voters --at 120 --format csv node1 node2 node3", "  kraft-audit voters --at 02:13 /captures/incident-42",
-    "  kraft-audit voters --table /captures/incident-42"})
+    "  kraft-audit voters --changes /captures/incident-42"})
 final class VotersCommand extends CaptureCommand {
     @Mixin
     private FormatOption format;
@@ -46,6 +48,9 @@ final class VotersCommand extends CaptureCommand {
         + "begins a row too")
     private boolean table;
 
+    @Option(names = "--changes", description = "list every change of the voters: committed, lost, aborted or undecided")
+    private boolean changes;
+
     @Option(names = "--branches", description = "csv with --table: also the rows of other branches, as with --at")
     private boolean branches;
     @Mixin
@@ -55,14 +60,25 @@ final class VotersCommand extends CaptureCommand {
 
     @Override
     public Formats formats() {
-        return new Formats(VotersCsv.HEADER, Map.of("voters", Documents.VotersDocument.class, "quorum", QuorumDocument.class),
+        return new Formats(VotersCsv.HEADER, Map.of("voters", Documents.VotersDocument.class, "quorum", QuorumDocument.class,
+            "voter-changes", ChangesDocument.class),
             List.of("With --table the columns are " + String.join(", ", QuorumDocument.HEADER)
-            + ", and the schema is `kraft-audit schema quorum`."));
+            + ", and the schema is `kraft-audit schema quorum`.",
+                "With --changes they are " + String.join(", ", ChangesDocument.HEADER)
+                    + ", and the schema is `kraft-audit schema voter-changes`."));
     }
 
     @Override
+    void check() throws WrongUsage {
+        if (changes && (table || branches || isGiven("--at"))) {
+            throw new WrongUsage("--changes lists the changes of all times and branches; leave out --at, --table and --branches");
+        }
+    }
+
+    /** They show changes, but nothing about a high watermark. */
+    @Override
     boolean readsTextLogs() {
-        return false;
+        return !isGiven("--at");
     }
 
     @Override
@@ -72,23 +88,40 @@ final class VotersCommand extends CaptureCommand {
         tellOfMissing(at.outside(capture.clusters()));
         tellOfMissing(at.beforeChange(capture.clusters()));
         List<QuorumTable> tables = tables(capture);
-        AskedFor asked = new AskedFor(high, at.answersThen(capture.clusters(), high));
+        AskedFor asked = at.asked(capture.clusters(), high);
         List<Finding> failing = failOn.failing(() -> Stream.concat(tables.stream().flatMap(whole -> whole.findings(asked)),
             Audit.audit(Rules.find("M16").stream().toList(), capture).findings().stream()));
         if (format.format() != FormatOption.Format.TEXT) {
             tellOfMissing(asked.then().stream().filter(AnswerThen::isOpen).map(QuorumWords::bounds).toList());
             tellOfMissing(QuorumText.whyItFails(failing));
         }
-        print(switch (format.format()) {
+        print(changes ? changes(capture, tables, failing) : switch (format.format()) {
             case TEXT -> text(capture, new QuorumText(output().style(), asked, table).of(tables, failing), asked);
             case CSV -> table ? csv(QuorumDocument.of(tables, asked), high)
-                : VotersCsv.render(capture, asked::on, output().csvRaw());
-            case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : Documents.voters(capture, high, asked::on));
+                : VotersCsv.asked(capture, asked, output().csvRaw());
+            case JSON -> Json.write(table ? QuorumDocument.of(tables, asked) : Documents.votersAsked(capture, asked));
         });
         return failOn.exitCode(failing::stream);
     }
 
+    private String changes(CaptureInput capture, List<QuorumTable> tables, List<Finding> failing) {
+        if (format.format() == FormatOption.Format.TEXT) {
+            Page page = ChangeListText.of(tables, output().style());
+            QuorumText.whyItFails(failing).forEach(line -> page.line(0, 2, line));
+            return details ? text(capture, page, AskedFor.ALL) : page.toString();
+        }
+        ChangesDocument document = ChangesDocument.of(tables);
+        if (format.format() == FormatOption.Format.JSON) {
+            return Json.write(document);
+        }
+        tellOfMissing(document.notes());
+        return document.csv(output().csvRaw());
+    }
+
     private String text(CaptureInput capture, Page page, AskedFor asked) {
+        if (asked.isBeyondRows()) {
+            return page.toString();
+        }
         return details ? page.blank() + VotersText.render(capture, asked::on, output().style())
             : page.line(0, 2, "--details shows each proof with its file and position, and what it assumes.").toString();
     }

@@ -291,8 +291,9 @@ final class QuorumFaults {
                 scene.hold("Do not start the node until you know which cluster its directory belongs to. If it belongs to this "
                     + "cluster, back up meta.properties and correct cluster.id there. Otherwise do not edit that file."));
             case "M15" -> checkFails(scene, scene.nodeName() + " is a voter, but its meta.properties has no cluster.id.",
-                "KIP-1262 lets only brokers and observers learn the id from the log. A controller that can lead does not start "
-                    + "without it.", Action.of(Type.FOLLOW_UP, scene.node(), "Back up meta.properties, and add the line "
+                "The versions of KIP-1262 differ here. In one, a controller that can lead does not start without the id. In "
+                    + "another, it may lead and write the record.",
+                Action.of(Type.FOLLOW_UP, scene.node(), "Back up meta.properties, and add the line "
                     + "cluster.id= with the id that the metadata log has recorded. Do not format the directory.")
                     .tool("state", "--kind cluster"));
             case "I05" -> scene.cluster().filter(report -> report.cluster().recordsClusterId()).isEmpty() ? null

@@ -62,6 +62,7 @@ import kraftaudit.audit.timeline.ClusterLanes;
 import kraftaudit.audit.timeline.Palette;
 import kraftaudit.audit.timeline.Timeline;
 import kraftaudit.audit.timeline.TimelineSvg;
+import kraftaudit.audit.voters.ChangesDocument;
 import kraftaudit.audit.voters.QuorumDocument;
 import kraftaudit.reader.Hashes;
 import kraftaudit.reader.capture.CapturedFile;
@@ -216,6 +217,7 @@ public final class CompliancePackage {
         if (!quorum.otherBranches().isEmpty()) {
             outputs.put("quorum-branches.csv", QuorumDocument.csv(quorum.otherBranches(), csvRaw));
         }
+        outputs.put("voter-changes.csv", ChangesDocument.of(clusters.stream().map(ClusterCase::table).toList()).csv(csvRaw));
         outputs.put("access-changes.csv", AccessChangesCsv.render(clusters, csvRaw));
         Triage triage = Answers.of(report).readWith(caseFile.options()).triage();
         outputs.put("diagnoses.csv", TriageTables.diagnosesCsv(triage, csvRaw));

@@ -1,30 +1,81 @@
 package kraftaudit.audit.quorum;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Outside;
+import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
 
 /**
  * What {@code --at} selects. At one time, each branch has a high watermark of its own.
  *
  * @param highWatermark that of the main branch; empty for all
  * @param then          the answers of the branches, if a time was asked for
+ * @param outside       where that time lies, if the main branch has no record of it
  */
-public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then) {
-    public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of());
+public record AskedFor(OptionalLong highWatermark, List<AnswerThen> then, Optional<Outside> outside) {
+    public static final AskedFor ALL = new AskedFor(OptionalLong.empty(), List.of(), Optional.empty());
 
-    /** Empty for all, and -1 for a branch that had no high watermark of its own at that time. */
+    /** @param highWatermark where the main branch ended then, or one within the gap that has the time */
+    public static AskedFor time(CaptureHistory cluster, long time, long highWatermark) throws IOException {
+        Branch main = cluster.main().orElseThrow();
+        Optional<Outside> outside = new Watermarks(cluster, main).outside(time);
+        boolean hasRow = outside.isEmpty() || outside.get() == Outside.GAP && !main.held().gaps().isEmpty();
+        return new AskedFor(OptionalLong.of(hasRow ? highWatermark : -1), Watermarks.atTime(cluster, time), outside);
+    }
+
+    /** Whether it is a time to which no high watermark of the main branch belongs. */
+    public boolean isBeyondRows() {
+        return highWatermark.equals(OptionalLong.of(-1));
+    }
+
+    public Optional<AnswerThen> thenOn(Branch branch) {
+        return then.stream().filter(answer -> answer.latest().branch() == branch).findFirst();
+    }
+
+    /** Empty for all, also of a lost branch whose change was in progress then. -1 for a branch without an answer then. */
     public OptionalLong on(Branch branch) {
-        if (then.isEmpty() || branch.isMain()) {
+        if (then.isEmpty() && outside.isEmpty() || branch.isMain()) {
             return highWatermark;
         }
-        return OptionalLong.of(then.stream().filter(answer -> answer.latest().branch() == branch).mapToLong(AnswerThen::atMost)
-            .findFirst().orElse(-1));
+        boolean inProgress = then.stream().flatMap(answer -> answer.pending().stream())
+            .anyMatch(pending -> pending.branch() == branch && pending.standing() == Standing.LOST);
+        return inProgress ? OptionalLong.empty() : OptionalLong.of(thenOn(branch).map(AnswerThen::atMost).orElse(-1L));
     }
 
     public boolean includes(QuorumRow row) {
         return row.facts().map(facts -> on(facts.voters().branch())).orElse(highWatermark).stream().allMatch(row::holds);
+    }
+
+    /** The rows of the main branch that it selects. */
+    public List<QuorumRow> rows(QuorumTable table) {
+        if (!isBeyondRows()) {
+            return table.rows().stream().filter(this::includes).toList();
+        }
+        return List.of(switch (outside.orElseThrow()) {
+            case BEFORE -> QuorumRow.outsideLog(QuorumRow.Place.BEFORE_LOG, -1,
+                table.rows().stream().mapToLong(QuorumRow::from).filter(time -> time >= 0).findFirst().orElse(-1));
+            case GAP -> QuorumRow.outsideLog(QuorumRow.Place.GAP, -1, -1);
+            case AFTER -> QuorumRow.outsideLog(QuorumRow.Place.AFTER_LOG, table.rows().get(table.rows().size() - 1).until(), -1);
+        });
+    }
+
+    /** Voters that were committed in the end need not have been so at the time. */
+    public Standing standing(QuorumRow row) {
+        return row.standing() != Standing.COMMITTED ? row.standing() : standing(row.facts().orElseThrow().voters());
+    }
+
+    public Standing standing(VoterAnswer answer) {
+        if (outside.isPresent() && answer.branch().isMain()) {
+            return Standing.NOT_EXAMINED;
+        }
+        return thenOn(answer.branch()).map(AnswerThen::standing).orElse(answer.standing());
     }
 }

@@ -1,123 +1,142 @@
 package kraftaudit.audit.quorum;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
-import kraftaudit.audit.answers.Leader;
-import kraftaudit.audit.answers.Transition;
-import kraftaudit.audit.answers.Transitions;
-import kraftaudit.audit.answers.VoterDifference;
+import kraftaudit.audit.Family;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
-import kraftaudit.audit.words.Names;
-import kraftaudit.reader.event.Voter;
-import kraftaudit.replay.CaptureHistory;
-import kraftaudit.replay.Status;
-import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.Branch;
 
-/** Turns a table into lines: each row with what changed in it, the lost changes in their place, then the other branches. */
+/** Turns a table into lines: each row with what changed in it, the other changes in their place, then the other branches. */
 public final class QuorumLines {
     private final QuorumTable table;
-    private final CaptureHistory cluster;
-    private final List<Transition> changes;
+    private final AskedFor asked;
+    /** The changes that can begin a row, by the high watermark at which they take effect. */
+    private final Map<Long, List<Reconfiguration>> recorded;
+    /** What is in force at the first and at the last high watermark of each row. The main branch comes first. */
+    private final Map<Long, List<Facts>> atBounds = new HashMap<>();
 
-    private QuorumLines(QuorumTable table) {
+    private QuorumLines(QuorumTable table, AskedFor asked) {
         this.table = table;
-        cluster = table.cluster().cluster();
-        changes = cluster.branches().stream().flatMap(branch -> Transitions.of(cluster, branch).stream())
-            .filter(change -> change.change() instanceof Transition.Voters).toList();
-    }
-
-    /** A line for every row. */
-    public static List<QuorumLine> all(QuorumTable table) {
-        return new QuorumLines(table).lines(table.allRows());
-    }
-
-    /** Rows that differ only in their metadata.version are one line, which has no level. */
-    public static List<QuorumLine> ofVoters(QuorumTable table) {
-        List<QuorumRow> rows = new ArrayList<>();
+        this.asked = asked;
+        recorded = table.changes().stream().filter(change -> change.source() != Reconfiguration.Source.TEXT_LOG)
+            .collect(Collectors.groupingBy(change -> change.offset().orElseThrow() + 1));
         for (QuorumRow row : table.allRows()) {
-            int end = rows.size() - 1;
-            if (end >= 0 && differOnlyInLevel(rows.get(end), row)) {
-                QuorumRow first = rows.remove(end);
-                Facts facts = first.facts().orElseThrow();
-                rows.add(new QuorumRow(first.from(), row.until(), first.first(), row.last(), first.place(), Optional.of(new Facts(
-                    facts.voters(), Optional.empty(), Optional.empty(), facts.clusterId(), facts.check(), facts.profile())),
-                    first.brokenRules()));
-            } else {
-                rows.add(row);
-            }
+            row.facts().ifPresent(facts -> LongStream.of(row.first().orElseThrow(), row.last().orElseThrow())
+                .forEach(bound -> atBounds.computeIfAbsent(bound, first -> new ArrayList<>()).add(facts)));
         }
-        return new QuorumLines(table).lines(rows);
     }
 
-    private static boolean differOnlyInLevel(QuorumRow one, QuorumRow next) {
-        return one.facts().isPresent() && next.facts().isPresent() && one.brokenRules().equals(next.brokenRules())
-            && one.facts().get().voters().equals(next.facts().get().voters())
-            && one.facts().get().check() == next.facts().get().check();
+    /** Every high watermark is in a line, and each new metadata.version begins one. */
+    public static List<QuorumLine> all(QuorumTable table) {
+        return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byLevel(table.allRows()));
     }
 
-    private List<QuorumLine> lines(List<QuorumRow> rows) {
-        List<Transition> aside = new ArrayList<>(table.lost());
-        aside.sort(Comparator.comparingLong(Transition::offset));
+    /** A line begins only where the voters or the cluster id check change. Its level is the last one in it. */
+    public static List<QuorumLine> ofVoters(QuorumTable table) {
+        return new QuorumLines(table, AskedFor.ALL).withOtherChanges(JoinedRows.byVoters(table));
+    }
+
+    /** The lines of one moment. */
+    public static List<QuorumLine> at(QuorumTable table, AskedFor asked) {
+        return JoinedRows.byLevel(table.allRows()).stream().filter(asked::includes).map(new QuorumLines(table, asked)::line)
+            .toList();
+    }
+
+    private List<QuorumLine> withOtherChanges(List<QuorumRow> rows) {
+        List<QuorumLine> ofRows = rows.stream().map(this::line).toList();
+        Map<Reconfiguration, Integer> places = new IdentityHashMap<>();
+        table.changes().forEach(change -> places.put(change, places.size()));
+        Set<Integer> shown = ofRows.stream().flatMap(line -> line.cause().stream()).map(places::get).collect(Collectors.toSet());
+        Deque<Reconfiguration> others = table.changes().stream().filter(change -> !shown.contains(places.get(change)))
+            .collect(Collectors.toCollection(ArrayDeque::new));
         List<QuorumLine> lines = new ArrayList<>();
-        for (QuorumRow row : rows) {
-            while (!aside.isEmpty() && isBefore(aside.get(0), row)) {
-                lines.add(line(aside.remove(0)));
+        for (QuorumLine line : ofRows) {
+            while (!others.isEmpty() && line.cause().map(cause -> places.get(others.peek()) < places.get(cause))
+                .orElseGet(() -> isBefore(others.peek(), line.row().orElseThrow()))) {
+                lines.add(line(others.poll()));
             }
-            lines.add(line(row));
+            lines.add(line);
         }
-        aside.forEach(change -> lines.add(line(change)));
+        others.forEach(change -> lines.add(line(change)));
         return lines;
     }
 
-    /** A later leader can write at lower offsets than a lost change had. */
-    private static boolean isBefore(Transition lost, QuorumRow row) {
-        long first = row.first().orElse(row.place() == QuorumRow.Place.AFTER_LOG ? Long.MAX_VALUE : -1);
-        return lost.offset() < first || row.facts().stream()
-            .anyMatch(facts -> facts.voters().branch().held().epochAt(first - 1).orElse(-1) > lost.appended().epoch());
+    private static boolean isBefore(Reconfiguration change, QuorumRow row) {
+        if (change.timestamp().isPresent()) {
+            return change.timestamp().getAsLong() < row.from();
+        }
+        return change.offset().orElse(Long.MAX_VALUE) < row.first().orElse(-1) || row.place() == QuorumRow.Place.AFTER_LOG;
     }
 
     private QuorumLine line(QuorumRow row) {
-        Optional<Facts> facts = row.facts();
-        return new QuorumLine(row.from(), Optional.of(row), Optional.empty(),
-            facts.map(known -> QuorumWords.voters(known.voters().span())).orElse(""),
-            facts.isEmpty() ? QuorumWords.missing(row.place()) : String.join("; ", news(row)),
-            QuorumWords.proof(row), facts.map(Facts::levelName).orElse(""), facts.isEmpty() ? "" : QuorumWords.check(row));
+        Standing standing = asked.standing(row);
+        if (row.facts().isEmpty()) {
+            return new QuorumLine(row.from(), Optional.of(row), Optional.empty(), "", QuorumWords.missing(row.place()), standing,
+                standing.word(), "", table.formatted().map(now -> ClusterIdWords.result(table)).orElse(""));
+        }
+        Facts facts = row.facts().get();
+        long first = row.first().orElseThrow();
+        Optional<Reconfiguration> cause = recorded.getOrDefault(first, List.of()).stream().filter(change ->
+            change.epoch().isEmpty() || change.epoch().equals(facts.voters().branch().held().epochAt(first - 1))).findFirst();
+        String outcome = standing.word();
+        if (standing == Standing.FAILS) {
+            outcome += " " + English.list(Stream.of(Family.E, Family.V).flatMap(one -> row.brokenRules(one).stream()).toList());
+        } else if (standing != row.standing()) {
+            outcome += " at that time";
+        }
+        return new QuorumLine(row.from(), Optional.of(row), cause, QuorumWords.voters(facts.voters().span()),
+            String.join("; ", news(row, cause)), standing, outcome, facts.levelName(), QuorumWords.check(row));
+    }
+
+    private static QuorumLine line(Reconfiguration change) {
+        Standing standing = QuorumWords.standing(change);
+        return new QuorumLine(change.timestamp().orElse(-1), Optional.empty(), Optional.of(change),
+            standing == Standing.COMMITTED ? English.list(change.after()) : "", change.summary(), standing,
+            QuorumWords.outcome(change), "", "");
+    }
+
+    private Optional<Facts> atBound(long highWatermark, Branch branch) {
+        return atBounds.getOrDefault(highWatermark, List.of()).stream()
+            .filter(facts -> facts.voters().branch().isMain() || facts.voters().branch() == branch).reduce((main, own) -> own);
     }
 
     /** What changes at the first high watermark of a row. */
-    private List<String> news(QuorumRow row) {
+    private List<String> news(QuorumRow row, Optional<Reconfiguration> cause) {
         long highWatermark = row.first().orElseThrow();
-        Facts now = row.facts().orElseThrow();
+        Branch branch = row.facts().orElseThrow().voters().branch();
+        Facts now = atBound(highWatermark, branch).orElseThrow();
+        Optional<Facts> before = atBound(highWatermark - 1, branch);
         VoterAnswer voters = now.voters();
-        Optional<Facts> before = table.at(highWatermark - 1).stream().flatMap(earlier -> earlier.facts().stream())
-            .filter(earlier -> earlier.voters().branch().isMain() || earlier.voters().branch() == voters.branch())
-            .reduce((main, own) -> own);
         List<String> news = new ArrayList<>();
-        if (voters.disputed() || !voters.branch().isMain()) {
-            boolean named = before.map(Facts::voters).filter(earlier -> earlier.branch() == voters.branch())
-                .filter(earlier -> earlier.disputed() == voters.disputed()).isPresent();
-            news.add(named ? "on " + English.and(voters.branch().holders()) : QuorumWords.whose(cluster, voters.branch()));
+        if (voters.disputed() || !branch.isMain()) {
+            boolean named = before.map(Facts::voters)
+                .filter(earlier -> earlier.branch() == branch && earlier.disputed() == voters.disputed()).isPresent();
+            news.add(named ? "on " + English.and(branch.holders()) : QuorumWords.whose(table.cluster().cluster(), branch));
         }
         if (before.filter(earlier -> earlier.voters().actedOn().equals(voters.actedOn())).isEmpty()) {
             QuorumWords.actedOn(voters).ifPresent(news::add);
         }
-        if (voters.span().from() == highWatermark) {
-            changes.stream().filter(change -> voters.span().record().filter(by -> by.offset() == change.offset()
-                    && by.epoch() == change.appended().epoch() && by.offset() + 1 == highWatermark).isPresent())
-                .findFirst().map(change -> words(change, voters.reached() == Status.PROVEN)).filter(words -> !words.isEmpty())
-                .ifPresent(news::add);
-        }
+        cause.map(Reconfiguration::summary).ifPresent(news::add);
         if (voters.ids().isEmpty() && !voters.span().why().isEmpty()) {
             news.add(voters.span().why());
-        } else if (voters.span().source() == VoterSource.STATIC) {
-            before.flatMap(earlier -> earlier.voters().ids()).filter(ids -> !ids.equals(voters.ids().orElseThrow()))
-                .ifPresent(ids -> news.add("controller.quorum.voters changed from " + English.list(ids)));
+        } else if (!voters.bootstrap() && before.map(earlier -> earlier.voters().bootstrap()).orElse(highWatermark == 0)) {
+            news.add(voters.ids().filter(ids -> ids.size() == 1).isPresent() ? "first voter" : "first voters");
         }
         if (now.level().isPresent() && before.filter(earlier -> !earlier.level().equals(now.level())).isPresent()) {
             news.add("metadata.version " + now.levelName());
@@ -126,47 +145,5 @@ public final class QuorumLines {
             news.add("cluster id recorded");
         }
         return news;
-    }
-
-    private QuorumLine line(Transition change) {
-        String what = words(change, false);
-        return new QuorumLine(change.appended().timestamp(), Optional.empty(), Optional.of(change), "",
-            (what.isEmpty() ? "a voters record" : what) + " at offset " + Names.number(change.offset()) + "; " + successor(change)
-                + " without it", "LOST", "", "");
-    }
-
-    private String successor(Transition lost) {
-        return cluster.main().flatMap(main -> Leader.after(cluster, main, lost.appended().epoch()))
-            .map(leader -> "controller " + leader.id() + " took over").orElse("the quorum went on");
-    }
-
-    /** Only a change that a high watermark passed is told as done. Empty for a record that repeats the voters. */
-    private static String words(Transition change, boolean done) {
-        if (change.change() instanceof Transition.KRaftVersion level) {
-            return "kraft.version " + level.after();
-        }
-        Transition.Voters voters = (Transition.Voters) change.change();
-        if (!voters.fixed().isEmpty()) {
-            return "from a static to a dynamic quorum";
-        }
-        Optional<VoterDifference> changed = voters.difference().filter(difference -> !difference.isEmpty());
-        if (changed.isEmpty()) {
-            return voters.formatted() || voters.knownFirst() && voters.before().isEmpty() ? "first record of the voters" : "";
-        }
-        VoterDifference difference = changed.get();
-        List<String> parts = new ArrayList<>();
-        part(parts, done ? "added " : "adding ", difference.added().stream());
-        part(parts, done ? "removed " : "removing ", difference.removed().stream());
-        part(parts, "new disk for ", difference.replaced().stream().map(VoterDifference.Change::after));
-        part(parts, "new address for ", difference.endpoints().stream().map(VoterDifference.Change::after));
-        part(parts, "new kraft.version range for ", difference.ranges().stream().map(VoterDifference.Change::after));
-        return String.join(", ", parts);
-    }
-
-    private static void part(List<String> parts, String what, Stream<Voter> voters) {
-        List<Integer> ids = voters.map(Voter::id).toList();
-        if (!ids.isEmpty()) {
-            parts.add(what + QuorumWords.controllers(ids));
-        }
     }
 }

@@ -17,13 +17,16 @@ import kraftaudit.audit.answers.ClusterIdSpan;
 import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.Period;
 import kraftaudit.audit.answers.QuorumSpan;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.quorum.rows.CheckedLog;
 import kraftaudit.audit.quorum.rows.ClusterIdCheck;
+import kraftaudit.audit.quorum.rows.ClusterIdNow;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
 import kraftaudit.audit.quorum.rows.QuorumRows;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
@@ -34,10 +37,11 @@ import kraftaudit.replay.Status;
  *
  * @param rows   along the main branch, without overlap or hole; at least one
  * @param others the rows of the other branches from their forks on, as far as they are examined and not lost
- * @param lost   the changes of the voters that were written and never committed
+ * @param lost   the changes of the voters that were written and never committed, as far as copies hold them
+ * @param changes every change of the voters, from all sources
  */
-public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost)
-    implements CheckedLog {
+public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<QuorumRow> others, List<Transition> lost,
+    List<Reconfiguration> changes) implements CheckedLog {
     /** People give the ends of the log in whole seconds. */
     private static final long SECOND = 1000;
 
@@ -45,6 +49,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         rows = CheckedLog.atLeastOne(rows);
         others = List.copyOf(others);
         lost = List.copyOf(lost);
+        changes = List.copyOf(changes);
     }
 
     /**
@@ -62,7 +67,19 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         others.removeIf(row -> row.facts().isEmpty());
         List<Transition> lost = history.branches().stream().flatMap(branch -> Transitions.of(history, branch).stream())
             .filter(change -> change.status() == Status.LOST).toList();
-        return new QuorumTable(cluster, rows, others, lost);
+        return new QuorumTable(cluster, rows, others, lost, Reconfigurations.of(cluster.analysis()).all());
+    }
+
+    /** The cluster id check of nodes that were only formatted. No row has it, because there is no record yet. */
+    public Optional<ClusterIdNow> formatted() {
+        boolean examined = rows.stream().anyMatch(row -> row.facts().isPresent());
+        return examined ? Optional.empty() : Optional.of(ClusterIdNow.of(this)).filter(now -> now.bootstrap().isPresent());
+    }
+
+    /** A sentence if changes can be missing for want of text logs. */
+    public Optional<String> blindSpot() {
+        return Reconfigurations.of(cluster.analysis()).unobserved() ? Optional.of(Reconfigurations.WITHOUT_TEXT_LOGS)
+            : Optional.empty();
     }
 
     /** The rows of all branches, the main branch first. */
@@ -87,7 +104,7 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         QuorumRow newest = rows.get(rows.size() - 1);
         if (oldest.place() == Place.NO_LOG) {
             return new QuorumTable(cluster, List.of(QuorumRow.outsideLog(Place.NO_LOG, since > 0 ? since : -1,
-                until < Long.MAX_VALUE ? until : -1)), others, lost);
+                until < Long.MAX_VALUE ? until : -1)), others, lost, changes);
         }
         List<QuorumRow> chosen = new ArrayList<>();
         if (oldest.place() == Place.IN_LOG && (since > 0 && since + SECOND < oldest.from() || until <= oldest.from())) {
@@ -106,7 +123,9 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             chosen.add(QuorumRow.outsideLog(Place.AFTER_LOG, -1, -1));
         }
         return new QuorumTable(cluster, chosen, others.stream().filter(row -> isIn(row, period)).toList(),
-            lost.stream().filter(change -> isIn(change, period)).toList());
+            lost.stream().filter(change -> isIn(change.appended().timestamp(), change.offset(), period)).toList(),
+            changes.stream().filter(change -> isIn(change.timestamp().orElse(-1), change.offset().orElse(period.from()), period))
+                .toList());
     }
 
     private static boolean isInTime(QuorumRow row, long since, long until) {
@@ -135,12 +154,11 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
             : row.last().orElseThrow() >= period.from() && row.first().orElseThrow() <= period.to();
     }
 
-    private static boolean isIn(Transition change, Period period) {
-        long time = change.appended().timestamp();
+    private static boolean isIn(long time, long offset, Period period) {
         if (period.timeFrom().isPresent() && time >= 0) {
             return time >= period.timeFrom().getAsLong() && time < period.timeTo().orElse(Long.MAX_VALUE);
         }
-        return change.offset() >= period.from() && change.offset() < period.to();
+        return offset >= period.from() && offset < period.to();
     }
 
     /** Where the voters are known and the log is proven. High watermarks that two quorums dispute are left out. */
@@ -177,6 +195,10 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
 
     /** The cluster id check at every high watermark of the rows. */
     public List<ClusterIdSpan> clusterIdCheck() {
+        Optional<ClusterIdNow> formatted = formatted();
+        if (formatted.isPresent()) {
+            return List.of(new ClusterIdSpan(0, 0, released(formatted.get().result())));
+        }
         return stretches().stream().map(one -> new ClusterIdSpan(one.first(), one.last(), released(one.result()))).toList();
     }
 

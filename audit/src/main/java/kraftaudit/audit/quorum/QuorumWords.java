@@ -3,15 +3,19 @@ package kraftaudit.audit.quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Profiles;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Undecided;
 import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -22,6 +26,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
+import kraftaudit.replay.copy.VoterSet;
 
 /** The cells of the central table in words. */
 public final class QuorumWords {
@@ -40,7 +45,7 @@ public final class QuorumWords {
         }
         actedOn(facts.voters()).ifPresent(reasons::add);
         if (facts.voters().assumed()) {
-            reasons.add("no copy holds the election of that time, so this assumes that the settings were not changed since");
+            reasons.add("no copy holds the election of that time, so this is only the setting at the last start");
         }
         if (!facts.nodesAreKnown()) {
             reasons.add(whyVotersAreOpen(facts.voters()));
@@ -65,8 +70,8 @@ public final class QuorumWords {
     /** A clause if the proof of a high watermark needs what no file can confirm. */
     public static Optional<String> assumes(VoterAnswer answer, long highWatermark) {
         // A record that no leader exposed is proven by counting the voters that hold it.
-        Stream<Assumption> ofCount = answer.branch().proofs().stream()
-            .filter(proof -> answer.isOnlyDurable() && proof.endOffset() >= highWatermark)
+        Stream<Assumption> ofCount = answer.branch().proofsOf(Math.max(0, highWatermark - 1)).stream()
+            .filter(proof -> answer.isOnlyDurable())
             .flatMap(proof -> proof.assumptions().stream()).filter(Assumption.NO_WIPED_VOTER::equals).distinct();
         List<String> assumptions = Stream.concat(answer.assumptions(highWatermark).stream(), ofCount).map(Assumption::text)
             .toList();
@@ -97,6 +102,8 @@ public final class QuorumWords {
         String proof = proof(latest);
         if (then.isOpen()) {
             proof = "if their record was committed by then";
+        } else if (!then.onTrack() && !latest.assumed()) {
+            proof = "unless another leader had taken over by then";
         } else if (latest.span().source() != VoterSource.STATIC) {
             proof = then.earliest().map(QuorumWords::proof).orElse(proof);
         }
@@ -156,22 +163,28 @@ public final class QuorumWords {
         return span.voters().map(set -> set.ids().isEmpty() ? "none" : English.list(List.copyOf(set.ids()))).orElse("unknown");
     }
 
+    /** Such as {@code from 1, 2 to 1, 2, 3}. */
+    public static String voters(Reconfiguration change) {
+        String after = change.after().isEmpty() ? "unknown" : English.list(change.after());
+        if (change.before().equals(change.after())) {
+            return after;
+        }
+        return "from " + (change.before().isEmpty() ? "unknown" : English.list(change.before())) + " to " + after;
+    }
+
     private static String withoutRecords(QuorumRow row) {
         return row.place() == QuorumRow.Place.BEFORE_CLUSTER ? "no log yet" : "not examined";
     }
 
-    /** What shows that the voters of a row were committed. */
-    static String proof(QuorumRow row) {
-        if (row.facts().isEmpty()) {
-            return withoutRecords(row);
-        }
-        VoterAnswer answer = row.facts().get().voters();
-        String condition = answer.reached() == Status.PROVEN ? "" : ", if reached";
-        if (answer.disputed()) {
-            return "SPLIT" + condition;
-        }
-        List<String> broken = Stream.of(Family.E, Family.V).flatMap(family -> row.brokenRules(family).stream()).toList();
-        return broken.isEmpty() ? proof(answer) : "FAILS " + English.list(broken) + condition;
+    /** The word for a change. */
+    static Standing standing(Reconfiguration change) {
+        return Standing.valueOf(change.outcome().name());
+    }
+
+    /** Such as {@code LOST: controller 3 took over without it}. */
+    public static String outcome(Reconfiguration change) {
+        String separator = standing(change) == Standing.COMMITTED ? ", " : ": ";
+        return standing(change).word() + (change.reason().isEmpty() ? "" : separator + change.reason());
     }
 
     private static String proof(VoterAnswer answer) {
@@ -212,16 +225,21 @@ public final class QuorumWords {
         };
     }
 
-    /** Up to which high watermark the log is proven, as a sentence. */
+    /** How much of the log is proven, as a sentence. */
     public static String provenUpTo(Branch main) {
         if (main.provenEnd() == 0) {
             return "The files do not prove that any metadata record was committed.";
         }
-        long end = main.held().endOffset();
-        String ofAll = main.provenEnd() <= end ? " of " + Names.number(end) : "";
-        String reached = main.exposedEnd() == main.provenEnd() ? ""
-            : " (" + (main.exposedEnd() == 0 ? "none" : Names.number(main.exposedEnd())) + " is known to have been reached)";
-        return "The log is proven up to high watermark " + Names.number(main.provenEnd()) + ofAll + reached
-            + (main.undecidedBeforeGaps().isEmpty() ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
+        long open = main.held().endOffset() - main.provenEnd();
+        boolean whole = main.undecidedBeforeGaps().isEmpty();
+        Set<Optional<VoterSet>> lastSets = main.spans().stream().filter(span -> span.to() >= main.provenEnd())
+            .map(VoterSpan::voters).collect(Collectors.toSet());
+        if (whole && open > 0 && lastSets.size() == 1 && !lastSets.contains(Optional.<VoterSet>empty())) {
+            return open == 1 ? "Only the last record is not proven, and it changes no voter."
+                : "The last " + Names.count(open, "record") + " are not proven, and they change no voter.";
+        }
+        return "The log is proven up to " + (open == 0 ? "its end" : "high watermark " + Names.number(main.provenEnd()))
+            + (open > 0 ? " of " + Names.number(main.held().endOffset()) : "")
+            + (whole ? "" : ", except for " + Undecided.beforeGaps(main)) + ".";
     }
 }

@@ -50,7 +50,7 @@ public final class DescribeCsv {
         boolean current = node.role() == NodeState.Role.LEADER || node.role() == NodeState.Role.FOLLOWER;
         head(cells, clusterId, answer).number(node.id()).text(node.directoryId().map(DirectoryId::toString))
             .text(String.join(";", node.endpoints().stream().map(Object::toString).toList())).text(node.role().name())
-            .text(Boolean.toString(current)).text(Boolean.toString(committed(answer.committed(), node)))
+            .text(Boolean.toString(current)).text(Boolean.toString(committed(answer, node)))
             .text(node.sentinel() ? "false" : "");
         if (node.sentinel()) {
             cells.number(-1).empty(1).number(-1).number(-1);
@@ -60,9 +60,8 @@ public final class DescribeCsv {
         cells.text(DescribeDocuments.source(answer)).text(node.note().isEmpty() ? why(answer) : node.note()).end();
     }
 
-    private static boolean committed(Description.Committed committed, NodeState node) {
-        List<Voter> voters = committed instanceof Description.Recorded recorded
-            ? recorded.span().voters().map(VoterSet::voters).orElse(List.of()) : List.of();
+    private static boolean committed(Description answer, NodeState node) {
+        List<Voter> voters = answer.committedVoters().map(VoterSet::voters).orElse(List.of());
         return voters.stream().anyMatch(v -> v.id() == node.id()
             && (v.directoryId().isZero() || node.directoryId().equals(Optional.of(v.directoryId()))));
     }

@@ -99,7 +99,7 @@ public final class DescribeDocuments {
             answer.status().map(Enum::name), answer.exposed(), answer.bounds().exposedEnd(), answer.bounds().durableEnd(),
             answer.logEndOffset(),
             answer.maxFollowerLag(), answer.current().voters().map(Documents::voters), answer.current().source(),
-            answer.pendingDifference().map(ChangeDocuments::difference), committed(answer.committed()),
+            answer.pendingDifference().map(ChangeDocuments::difference), committed(answer),
             source(answer), fixed(answer.committed()), whyEmpty(answer.committed()),
             answer.bounds().exposedVoters().map(Documents::span),
             answer.bounds().durableVoters().map(Documents::span), answer.nodes().stream().map(DescribeDocuments::node).toList(),
@@ -107,9 +107,8 @@ public final class DescribeDocuments {
             answer.pending().stream().map(ChangeDocuments::change).toList());
     }
 
-    private static List<Documents.VoterDocument> committed(Description.Committed committed) {
-        return committed instanceof Description.Recorded recorded
-            ? recorded.span().voters().map(Documents::voters).orElse(List.of()) : List.of();
+    private static List<Documents.VoterDocument> committed(Description answer) {
+        return answer.committedVoters().map(Documents::voters).orElse(List.of());
     }
 
     static String source(Description answer) {
@@ -124,7 +123,8 @@ public final class DescribeDocuments {
 
     private static Optional<String> whyEmpty(Description.Committed committed) {
         return committed instanceof Description.Empty empty ? Optional.of(empty.why())
-            : committed instanceof Description.Fixed ? Optional.of("a static quorum has no voters record") : Optional.empty();
+            : committed instanceof Description.Fixed fixed && fixed.span().voters().isEmpty() ? Optional.of(fixed.span().why())
+            : Optional.empty();
     }
 
     private static NodeDocument node(NodeState state) {

@@ -65,6 +65,10 @@ public final class DescribeText {
                 page.line(0, 2, Words.cluster(cluster) + ", " + QuorumWords.whose(cluster, branch(cluster, answer)));
                 page.blank();
             }
+            if (described.ofTime() && answer.highWatermark() == 0 && answer.committed() instanceof Description.Empty outside) {
+                page.line(0, 2, English.sentences(List.of(outside.why())) + ".");
+                continue;
+            }
             if (part == Part.BOTH) {
                 lead(page, described, answer);
             }
@@ -126,7 +130,8 @@ public final class DescribeText {
     /** Empty unless a time was asked for. */
     private static Optional<AnswerThen> then(Described described, Description answer) {
         return !described.ofTime() ? Optional.empty()
-            : new Watermarks(described.cluster(), branch(described.cluster(), answer)).whileLogEndedAt(answer.highWatermark());
+            : new Watermarks(described.cluster(), branch(described.cluster(), answer))
+                .between(answer.bounds().exposedEnd(), answer.highWatermark(), Optional.empty());
     }
 
     // ---- --status ----
@@ -147,14 +152,11 @@ public final class DescribeText {
         field(page, "MaxFollowerLag", text(answer.maxFollowerLag()));
         field(page, "MaxFollowerLagTimeMs", UNKNOWN);
         nodes(page, "CurrentVoters", answer.current().voters().map(DescribeText::voters));
-        nodes(page, "CommittedVoters", answer.committed() instanceof Description.Empty && !between ? Optional.empty()
-            : Optional.of(committed(answer.committed())));
+        nodes(page, "CommittedVoters", between ? Optional.of(List.of()) : answer.committedVoters().map(DescribeText::voters));
         if (answer.committed() instanceof Description.Empty empty) {
             CommittedVoters proven = CommittedVoters.of(cluster);
             page.line(NAME, NAME, between ? "(" + empty.why() + ")"
                 : "last known: " + proven.answer() + " (" + proven.reason() + ")");
-        } else if (answer.committed() instanceof Description.Fixed fixed) {
-            page.line(NAME, NAME, "(static voters: " + QuorumWords.voters(fixed.span()) + ")");
         }
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
             .map(o -> node(o.id(), o.directoryId().map(Object::toString), List.of())).toList()));
@@ -184,11 +186,6 @@ public final class DescribeText {
 
     private static String text(OptionalLong value) {
         return value.isPresent() ? Long.toString(value.getAsLong()) : UNKNOWN;
-    }
-
-    private static List<String> committed(Description.Committed committed) {
-        return committed instanceof Description.Recorded recorded
-            ? recorded.span().voters().map(DescribeText::voters).orElse(List.of()) : List.of();
     }
 
     private static List<String> voters(VoterSet set) {

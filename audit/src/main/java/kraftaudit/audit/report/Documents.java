@@ -20,8 +20,10 @@ import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transitions;
 import kraftaudit.audit.diagnosis.DiagnosisEntry;
+import kraftaudit.audit.quorum.AskedFor;
 import kraftaudit.audit.rules.ClusterIdRecords;
 import kraftaudit.audit.rules.Rules;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.capture.CapturedFile;
 import kraftaudit.reader.event.Endpoint;
@@ -74,7 +76,12 @@ public final class Documents {
     }
 
     /** Output of {@code voters}. */
-    public record VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters) {
+    public record VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters,
+        Optional<String> outcome) {
+        /** Without the word for the voters at one moment. */
+        public VotersDocument(int schemaVersion, Product tool, OptionalLong at, List<ClusterVoters> clusters) {
+            this(schemaVersion, tool, at, clusters, Optional.empty());
+        }
     }
 
     /** Output of {@code rules}. */
@@ -239,6 +246,18 @@ public final class Documents {
     public static VotersDocument voters(CaptureInput input, OptionalLong at, Function<Branch, OptionalLong> onBranch) {
         return new VotersDocument(SCHEMA_VERSION, Product.THIS, at, Rules.checkStrains(input).stream().map(report ->
             voters(report, at, onBranch)).toList());
+    }
+
+    /** The same for what {@code --at} selects. */
+    @SuppressWarnings("exports")
+    public static VotersDocument votersAsked(CaptureInput input, AskedFor asked) {
+        OptionalLong at = asked.highWatermark();
+        Optional<Standing> standing = asked.outside().map(outside -> Standing.NOT_EXAMINED);
+        if (standing.isEmpty() && at.isPresent() && input.clusters().size() == 1) {
+            standing = Watermarks.at(input.clusters().get(0), at.getAsLong()).stream().findFirst().map(asked::standing);
+        }
+        return new VotersDocument(SCHEMA_VERSION, Product.THIS, asked.isBeyondRows() ? OptionalLong.empty() : at,
+            voters(input, at, asked::on).clusters(), standing.map(Standing::word));
     }
 
     private static ClusterVoters voters(ClusterReport report, OptionalLong at, Function<Branch, OptionalLong> onBranch) {

@@ -16,8 +16,9 @@ import kraftaudit.audit.casefile.AccessSummary;
 import kraftaudit.audit.casefile.ClusterCase;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.words.LossWords;
 import kraftaudit.audit.words.Names;
 import kraftaudit.replay.health.Episode;
@@ -33,12 +34,12 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
     /** Lines of the central table, and why those that were examined did not pass. */
     static void lines(HtmlPage page, List<QuorumLine> lines) {
         List<List<String>> cells = new ArrayList<>(List.of(List.of("from", "high watermarks", "committed voters", "what changed",
-            "proof", "metadata.version", "cluster id check")));
+            "outcome", "metadata.version", "cluster id check")));
         lines.forEach(line -> cells.add(List.of(When.text(line.from()), line.highWatermarks(), line.voters(), line.change(),
-            line.proof(), line.level(), line.check())));
+            line.outcome(), line.level(), line.check())));
         page.table("central", cells, List.of(), lines.stream()
-            .map(line -> line.row().map(QuorumRow::result).orElse(QuorumRow.Result.FAIL).name().toLowerCase(Locale.ROOT))
-            .toList());
+            .map(line -> line.row().map(QuorumRow::result).orElse(line.isTrouble() ? QuorumRow.Result.FAIL
+                : QuorumRow.Result.NOT_EXAMINED).name().toLowerCase(Locale.ROOT)).toList());
         lines.stream().flatMap(line -> line.row().stream())
             .filter(row -> row.result() == QuorumRow.Result.UNDECIDED || row.result() == QuorumRow.Result.FAIL)
             .map(row -> (row.result() == QuorumRow.Result.FAIL ? "Fails" : "Undecided") + " at "
@@ -59,8 +60,21 @@ record HistoryHtml(HtmlPage page, Answers answers, List<ClusterCase> clusters) {
             List<QuorumLine> lines = QuorumLines.all(cluster.table());
             lines(page, lines.subList(0, Math.min(TABLE_ROWS, lines.size())));
             more(lines.size() - TABLE_ROWS, "quorum.csv has them all");
+            changes(cluster.table());
         }
         page.close("section");
+    }
+
+    private void changes(QuorumTable table) {
+        if (!table.changes().isEmpty()) {
+            List<List<String>> rows = new ArrayList<>(List.of(List.of("time", "change", "voters", "outcome", "evidence")));
+            table.changes().stream().limit(TABLE_ROWS).forEach(one -> rows.add(List.of(When.text(one.timestamp().orElse(-1)),
+                one.summary(), QuorumWords.voters(one), QuorumWords.outcome(one), one.evidence())));
+            page.element("h3", "Every change of the voters");
+            page.table(rows, List.of());
+            more(table.changes().size() - TABLE_ROWS, "voter-changes.csv has them all");
+        }
+        table.blindSpot().ifPresent(page::prose);
     }
 
     private void more(int count, String where) {

@@ -89,7 +89,8 @@ final class PageOneHtml {
             + "full table is on a later page)" : "The tables of committed voters are on the next pages.").close("p");
         if (single) {
             page.open("div");
-            HistoryHtml.lines(page, latest(QuorumLines.all(clusters.get(0).table())));
+            List<QuorumLine> lines = QuorumLines.ofVoters(clusters.get(0).table());
+            HistoryHtml.lines(page, lines.subList(Math.max(0, lines.size() - ROWS), lines.size()));
             page.close("div");
         }
         page.close("div");
@@ -243,19 +244,5 @@ final class PageOneHtml {
             case OVER -> "there was trouble, and it is over.";
             case UNCERTAIN -> "no problem is known, but something is uncertain.";
         };
-    }
-
-    /** The lines of page one. Those from before a new cluster had a metadata.version are left out, unless they show trouble. */
-    private static List<QuorumLine> latest(List<QuorumLine> lines) {
-        int first = Math.max(0, lines.size() - ROWS);
-        while (first < lines.size() - 1 && isBootstrap(lines.get(first))) {
-            first++;
-        }
-        return lines.subList(first, lines.size());
-    }
-
-    private static boolean isBootstrap(QuorumLine line) {
-        return !line.isTrouble() && line.row().flatMap(QuorumRow::facts)
-            .filter(facts -> facts.level().isEmpty() && facts.required().isPresent()).isPresent();
     }
 }

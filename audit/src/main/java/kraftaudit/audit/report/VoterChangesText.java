@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.answers.BranchName;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.answers.Transitions;
+import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.Proof;
@@ -36,6 +38,10 @@ public final class VoterChangesText {
             own.forEach(transition -> change(page, transition));
         }
         ProofText.assumptions(page, 2, all.stream().flatMap(t -> t.firstProof().stream()).distinct().toList(), strains);
+        all.stream().filter(change -> change.status() == Status.LOST).findFirst().ifPresent(lost -> page.line(2, 6,
+            "LOST assumes that " + Stream.concat(Stream.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER),
+                lost.proofs().stream().limit(1).flatMap(proof -> proof.assumptions().stream())).distinct().sorted()
+                .map(Assumption::text).collect(Collectors.joining("; ")) + "."));
     }
 
     /** Such as {@code branch of node1, node4, which parts at offset 52}. */

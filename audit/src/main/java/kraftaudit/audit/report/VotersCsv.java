@@ -7,6 +7,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import kraftaudit.audit.CaptureInput;
 import kraftaudit.audit.answers.Period;
+import kraftaudit.audit.quorum.AskedFor;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.reader.event.Voter;
 import kraftaudit.replay.Branch;
@@ -19,7 +21,7 @@ import kraftaudit.replay.copy.Cause;
 public final class VotersCsv {
     public static final List<String> HEADER = List.of("cluster_id", "high_watermark_from", "high_watermark_to", "status", "proof",
         "source", "voters_offset", "voters_epoch", "voters_timestamp", "kraft_version", "voter_id", "directory_id", "endpoints",
-        "copies", "replicas", "proven_to");
+        "copies", "replicas", "proven_to", "outcome");
 
     private VotersCsv() {
     }
@@ -32,7 +34,21 @@ public final class VotersCsv {
     /** The same, with a high watermark for each branch. */
     public static String render(CaptureInput input, Function<Branch, OptionalLong> at, boolean raw) {
         Cells cells = new Cells(raw, HEADER);
-        input.clusters().forEach(cluster -> rows(cells, cluster, at, span -> true));
+        input.clusters().forEach(cluster -> rows(cells, cluster, at, span -> true, AskedFor.ALL));
+        return cells.toString();
+    }
+
+    /** The same for what {@code --at} selects. A time outside the copies has one row that says so. */
+    @SuppressWarnings("exports")
+    public static String asked(CaptureInput input, AskedFor asked, boolean raw) {
+        Cells cells = new Cells(raw, HEADER);
+        for (CaptureHistory cluster : input.clusters()) {
+            if (asked.isBeyondRows()) {
+                cells.text(Words.clusterId(cluster)).empty(4).text(VoterSource.UNKNOWN.name()).empty(10)
+                    .text(Standing.NOT_EXAMINED.word()).end();
+            }
+            rows(cells, cluster, asked::on, span -> true, asked);
+        }
         return cells.toString();
     }
 
@@ -42,31 +58,36 @@ public final class VotersCsv {
         for (int i = 0; i < clusters.size(); i++) {
             Period period = periods.get(i);
             rows(cells, clusters.get(i), branch -> OptionalLong.empty(),
-                span -> span.to() >= period.from() && span.from() <= period.to());
+                span -> span.to() >= period.from() && span.from() <= period.to(), AskedFor.ALL);
         }
         return cells.toString();
     }
 
     private static void rows(Cells cells, CaptureHistory cluster, Function<Branch, OptionalLong> at,
-        Predicate<VoterSpan> wanted) {
+        Predicate<VoterSpan> wanted, AskedFor asked) {
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
-            watermarks.rows(at.apply(branch)).stream().filter(wanted)
-                .forEach(span -> rows(cells, cluster, span, watermarks.reachedTo(span)));
+            for (VoterSpan span : watermarks.rows(at.apply(branch)).stream().filter(wanted).toList()) {
+                long highWatermark = at.apply(branch).orElse(span.from());
+                boolean examined = span.voters().isPresent() || branch.held().epochAt(Math.max(0, highWatermark - 1)).isPresent();
+                Standing standing = examined ? asked.standing(watermarks.evenIfLost(highWatermark).orElseThrow())
+                    : Standing.NOT_EXAMINED;
+                rows(cells, cluster, span, watermarks.reachedTo(span), standing.word());
+            }
         }
     }
 
-    private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span, OptionalLong provenTo) {
+    private static void rows(Cells cells, CaptureHistory cluster, VoterSpan span, OptionalLong provenTo, String outcome) {
         String copies = String.join(";", Words.inOrder(span.copies(), cluster));
         List<Voter> voters = span.voters().map(set -> set.voters()).orElse(List.of());
         if (voters.isEmpty()) {
-            head(cells, Words.clusterId(cluster), span).empty(3).text(copies).text(copies).number(provenTo).end();
+            head(cells, Words.clusterId(cluster), span).empty(3).text(copies).text(copies).number(provenTo).text(outcome).end();
         }
         for (Voter voter : voters) {
             head(cells, Words.clusterId(cluster), span).number(voter.id())
                 .text(voter.directoryId().isZero() ? "" : voter.directoryId().toString())
                 .text(String.join(";", voter.endpoints().stream().map(Object::toString).toList()))
-                .text(copies).text(copies).number(provenTo).end();
+                .text(copies).text(copies).number(provenTo).text(outcome).end();
         }
     }
 

@@ -55,16 +55,21 @@ public final class Rules {
 
     /** Applies only the rules whose findings strain the assumptions of proofs, see {@link Strain}. */
     public static List<ClusterReport> checkStrains(CaptureInput capture) {
-        return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture() && Strain.mayCome(rule.id())).toList(), capture)
+        return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture() && mayStrain(rule)).toList(), capture)
             .clusters();
     }
 
     /** Applies only the rules about the voters, a split and the cluster id, and those of {@link #checkStrains}. */
     public static List<ClusterReport> checkQuorum(CaptureInput capture) {
         return Audit.audit(ALL.stream().filter(rule -> !rule.onCapture())
-            .filter(rule -> rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || Strain.mayCome(rule.id())
+            .filter(rule -> rule.family() == Family.V || rule.needs().contains(Need.PROFILE) || mayStrain(rule)
                 || Set.of("E12", "R01").contains(rule.id()))
             .toList(), capture).clusters();
+    }
+
+    /** Only a violation strains a proof. The rules about the health of the quorum find none, and need the cluster's state. */
+    private static boolean mayStrain(Rule rule) {
+        return Strain.mayCome(rule.id()) && !Set.of("E09", "E10", "E11", "E13").contains(rule.id());
     }
 
     /** The rule with an id, in upper or lower case. */

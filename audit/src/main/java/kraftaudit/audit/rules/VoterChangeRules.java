@@ -139,6 +139,7 @@ final class VoterChangeRules {
                         List.of(LostBranches.voterChange(input.analysis(), own.branch(), t))));
             }
         }
+        TruncatedChanges.report(input.analysis(), verdict);
         verdict.otherwise("no voter change is recorded");
     }
 

@@ -5,30 +5,34 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Transition;
 import kraftaudit.audit.quorum.AskedFor;
-import kraftaudit.audit.quorum.rows.ClusterIdCheck;
-import kraftaudit.audit.quorum.rows.QuorumRow;
-import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
+import kraftaudit.audit.quorum.rows.ClusterIdCheck;
+import kraftaudit.audit.quorum.rows.ClusterIdNow;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.report.Cells;
 import kraftaudit.audit.report.Documents;
 import kraftaudit.audit.report.Times;
 import kraftaudit.audit.report.VoterChangesText;
+import kraftaudit.audit.watermarks.AnswerThen;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
 import kraftaudit.replay.VoterSource;
-import kraftaudit.replay.VoterSpan;
 
 /** The central table in JSON. Its rows, of the main branch and of the others, are also those of the CSV. */
 public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange> lostChanges, List<Row> otherBranches) {
     public static final List<String> HEADER = List.of("cluster_id", "from", "until", "high_watermark_from", "high_watermark_to",
         "committed_voters", "status", "proof", "metadata_version", "cluster_id_required", "cluster_id_record", "result",
         "metadata_version_name", "cluster_id_check", "voters_source", "broken_rules", "note", "reached", "branch",
-        "appended_voters", "leader_acted_on");
+        "appended_voters", "leader_acted_on", "outcome");
 
     /** @param committedVoters null if they are unknown */
     public record Row(String clusterId, Optional<String> from, Optional<String> until, OptionalLong highWatermarkFrom,
@@ -36,37 +40,68 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
         Optional<Integer> metadataVersion, Optional<Boolean> clusterIdRequired, Optional<String> clusterIdRecord,
         QuorumRow.Result result, Optional<String> metadataVersionName, Optional<ClusterIdCheck> clusterIdCheck,
         Optional<VoterSource> votersSource, List<String> brokenRules, String note, Optional<Status> reached, List<String> branch,
-        Optional<List<Integer>> appendedVoters, Optional<List<Integer>> leaderActedOn) {
+        Optional<List<Integer>> appendedVoters, Optional<List<Integer>> leaderActedOn, String outcome) {
     }
 
-    /** A change of the voters that was written and never committed. */
+    /** A change of the voters that was written and never committed. If no copy holds it, its epoch can be -1. */
     public record LostChange(String clusterId, long offset, int epoch, Optional<String> timestamp, String change,
         List<String> copies) {
     }
 
     public static QuorumDocument of(List<QuorumTable> tables, AskedFor at) {
-        return new QuorumDocument(Documents.SCHEMA_VERSION, rows(tables, QuorumTable::rows, at),
-            tables.stream().flatMap(table -> table.lost().stream().map(change -> lost(table.cluster().clusterId(), change)))
-                .toList(), rows(tables, QuorumTable::others, at));
+        return new QuorumDocument(Documents.SCHEMA_VERSION, rows(tables, at::rows, at),
+            tables.stream().flatMap(QuorumDocument::lost).toList(),
+            rows(tables, table -> table.others().stream().filter(at::includes).toList(), at));
     }
 
     private static List<Row> rows(List<QuorumTable> tables, Function<QuorumTable, List<QuorumRow>> which, AskedFor at) {
-        return tables.stream().flatMap(table -> which.apply(table).stream().filter(at::includes).map(row -> row(table, row)))
-            .toList();
+        return tables.stream().flatMap(table -> which.apply(table).stream().map(row -> row(table, row, at))).toList();
     }
 
-    private static Row row(QuorumTable table, QuorumRow row) {
+    private static Row row(QuorumTable table, QuorumRow row, AskedFor at) {
         Optional<Facts> facts = row.facts();
+        if (facts.isEmpty() && table.formatted().isPresent()) {
+            return formatted(table, row, table.formatted().get());
+        }
         Optional<VoterAnswer> voters = facts.map(Facts::voters);
-        Optional<VoterSpan> span = voters.map(answer -> answer.cut(row.first().orElseThrow(), row.last().orElseThrow()));
+        Optional<AnswerThen> then = voters.flatMap(answer -> at.thenOn(answer.branch()));
         Optional<Integer> level = facts.flatMap(Facts::level);
+        String note = at.standing(row) == row.standing() || then.isEmpty() ? QuorumWords.note(row)
+            : "at that time, the committed voters were " + QuorumWords.answer(then.get());
         return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
-            voters.flatMap(VoterAnswer::ids), span.flatMap(VoterSpan::status),
-            span.map(VoterSpan::proofs).orElse(List.of()), level, facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId),
-            row.result(), level.filter(MetadataVersions::isKnown).map(MetadataVersions::name), facts.map(Facts::check),
-            span.map(VoterSpan::source), row.brokenRules(), QuorumWords.note(row), voters.map(VoterAnswer::reached),
-            voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(), row.appended(),
-            voters.flatMap(VoterAnswer::actedOn));
+            voters.flatMap(VoterAnswer::ids), voters.flatMap(VoterAnswer::status),
+            voters.map(answer -> answer.proofs(row.last().orElseThrow())).orElse(List.of()), level,
+            facts.flatMap(Facts::required), facts.flatMap(Facts::clusterId), row.result(), name(level), facts.map(Facts::check),
+            voters.map(answer -> answer.span().source()), row.brokenRules(), note, voters.map(VoterAnswer::reached),
+            voters.stream().flatMap(answer -> answer.branch().holders().stream()).sorted().toList(),
+            then.flatMap(AnswerThen::appended).or(row::appended), voters.flatMap(VoterAnswer::actedOn), at.standing(row).word());
+    }
+
+    private static Row formatted(QuorumTable table, QuorumRow row, ClusterIdNow now) {
+        QuorumRow.Result result = switch (now.result()) {
+            case PASS -> QuorumRow.Result.PASS;
+            case FAIL -> QuorumRow.Result.FAIL;
+            case UNDECIDED, NOT_APPLICABLE -> row.result();
+        };
+        List<String> broken = ClusterIdWords.brokenRules(table);
+        return new Row(table.cluster().clusterId(), Times.iso(row.from()), Times.iso(row.until()), row.first(), row.last(),
+            Optional.empty(), Optional.empty(), List.of(), now.level(), Optional.empty(), now.id(), result, name(now.level()),
+            Optional.of(now.check(broken)), Optional.empty(), broken,
+            "no node has run yet; cluster id check: " + ClusterIdWords.summary(table), Optional.empty(), List.of(),
+            Optional.empty(), Optional.empty(), row.standing().word());
+    }
+
+    private static Optional<String> name(Optional<Integer> level) {
+        return level.filter(MetadataVersions::isKnown).map(MetadataVersions::name);
+    }
+
+    private static Stream<LostChange> lost(QuorumTable table) {
+        String clusterId = table.cluster().clusterId();
+        Stream<LostChange> truncated = table.changes().stream()
+            .filter(one -> one.outcome() == Reconfiguration.Outcome.LOST && one.source() == Reconfiguration.Source.TEXT_LOG)
+            .map(one -> new LostChange(clusterId, one.offset().orElseThrow(), one.epoch().orElse(-1), Times.iso(one.timestamp()),
+                one.summary(), List.of()));
+        return Stream.concat(table.lost().stream().map(change -> lost(clusterId, change)), truncated);
     }
 
     private static LostChange lost(String clusterId, Transition change) {
@@ -86,12 +121,12 @@ public record QuorumDocument(int schemaVersion, List<Row> rows, List<LostChange>
                 .text(row.votersSource().map(Enum::name)).text(joined(row.brokenRules())).text(row.note())
                 .text(row.reached().map(Enum::name)).text(joined(row.branch()))
                 .text(row.appendedVoters().map(QuorumDocument::joined)).text(row.leaderActedOn().map(QuorumDocument::joined))
-                .end();
+                .text(row.outcome()).end();
         }
         return cells.toString();
     }
 
-    private static String joined(List<?> values) {
+    static String joined(List<?> values) {
         return values.stream().map(String::valueOf).collect(Collectors.joining(";"));
     }
 }

@@ -6,29 +6,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Lookalikes;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.answers.BeyondCopies;
+import kraftaudit.audit.answers.CommittedSpan;
 import kraftaudit.audit.answers.CommittedVoters;
 import kraftaudit.audit.answers.Recovering;
 import kraftaudit.audit.answers.StoppedAnswer;
 import kraftaudit.audit.answers.Strain;
 import kraftaudit.audit.answers.When;
 import kraftaudit.audit.quorum.AskedFor;
-import kraftaudit.audit.quorum.rows.ClusterIdWords;
 import kraftaudit.audit.quorum.QuorumLine;
 import kraftaudit.audit.quorum.QuorumLines;
-import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.quorum.QuorumTable;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.Split;
+import kraftaudit.audit.quorum.rows.ClusterIdWords;
+import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.report.AnswersText;
 import kraftaudit.audit.report.Page;
 import kraftaudit.audit.report.Style;
 import kraftaudit.audit.report.Words;
 import kraftaudit.audit.watermarks.AnswerThen;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
@@ -38,6 +41,9 @@ import kraftaudit.replay.ProofKind;
 
 /** The text of {@code voters}: the two answers, and the central table below them. */
 public final class QuorumText {
+    private static final int CHANGE_COLUMN = 3;
+    private static final int SHORT_CHANGE = 28;
+
     private final Page page;
     private final OptionalLong at;
     private final AskedFor askedFor;
@@ -69,8 +75,10 @@ public final class QuorumText {
                 page.line(0, 2, Words.cluster(table.cluster().cluster()));
             }
             answers(table);
-            lines(table);
-            doubts(table);
+            if (!askedFor.isBeyondRows()) {
+                lines(table);
+                doubts(table);
+            }
         }
         whyItFails(failing).forEach(line -> page.line(0, 2, line));
         return page;
@@ -80,11 +88,19 @@ public final class QuorumText {
         CaptureHistory cluster = table.cluster().cluster();
         List<Split> splits = Split.all(cluster);
         splits.forEach(split -> page.line(Page.Mark.BAD, split.sentence(), 0, 2, ""));
-        if (askedFor.then().isEmpty()) {
+        if (askedFor.outside().isPresent()) {
+            String side = askedFor.then().isEmpty() ? ""
+                : cluster.main().map(main -> ", " + QuorumWords.whose(cluster, main)).orElse("");
+            page.line(0, 2, "Committed voters at that time" + side + ": " + Standing.NOT_EXAMINED.word() + " ("
+                + askedFor.outside().get().why() + ")");
+        } else if (askedFor.then().isEmpty()) {
             at.ifPresent(highWatermark -> answersAt(table, highWatermark));
         }
         askedFor.then().stream().filter(answer -> cluster.branches().contains(answer.latest().branch()))
             .forEach(answer -> answerThen(cluster, answer));
+        if (askedFor.isBeyondRows()) {
+            return;
+        }
         // Neither a set that was only written, nor the end of the copies, must be read as the last word.
         boolean endsEarly = BeyondCopies.of(cluster, Recovering.recovery(cluster)).isPresent();
         if (at.isEmpty()) {
@@ -94,15 +110,15 @@ public final class QuorumText {
             page.line(0, 2, "Latest committed voters: " + latest.answer() + " (" + latest.reason() + ")");
         }
         page.line(0, 2, "Cluster id check" + (at.isEmpty() ? ": " : " of the whole log: ") + ClusterIdWords.summary(table));
-        String whose = splits.isEmpty() ? "" : " That is the log of " + splits.get(0).main().name() + ".";
-        cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
     }
 
     private void answerThen(CaptureHistory cluster, AnswerThen answer) {
-        String whose = askedFor.then().size() > 1 ? ", " + QuorumWords.whose(cluster, answer.latest().branch()) : "";
+        String whose = askedFor.then().size() > 1 || !answer.latest().branch().isMain()
+            ? ", " + QuorumWords.whose(cluster, answer.latest().branch()) : "";
         page.line(0, 2, "Committed voters at that time" + whose + ": " + QuorumWords.answer(answer));
         page.line(0, 2, QuorumWords.bounds(answer));
-        appended(answer.latest(), answer.atMost(), whose);
+        answer.appended().ifPresent(ids -> page.line(0, 2, "Appended voters at that time" + whose + ": " + English.list(ids)
+            + " (a change was in progress)"));
     }
 
     private void appended(VoterAnswer answer, long highWatermark, String whose) {
@@ -124,9 +140,15 @@ public final class QuorumText {
         }
     }
 
+    private List<QuorumLine> chosen(QuorumTable table) {
+        if (at.isPresent()) {
+            return QuorumLines.at(table, askedFor);
+        }
+        return everyRow ? QuorumLines.all(table) : QuorumLines.ofVoters(table);
+    }
+
     private void lines(QuorumTable table) {
-        List<QuorumLine> lines = (everyRow ? QuorumLines.all(table) : QuorumLines.ofVoters(table)).stream()
-            .filter(line -> at.isEmpty() || line.row().filter(askedFor::includes).isPresent()).toList();
+        List<QuorumLine> lines = chosen(table);
         if (lines.isEmpty()) {
             page.line(0, 2, QuorumWords.noHighWatermark(table.cluster().cluster(), at.orElseThrow()));
             return;
@@ -136,20 +158,49 @@ public final class QuorumText {
             .distinct().toList();
         String day = days.size() == 1 ? days.get(0) : "";
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of(day.isEmpty() ? "from" : day, "high watermarks", "voters", "proof", "cluster id", "what changed"));
-        lines.forEach(line -> rows.add(List.of(When.text(line.from()).replace(day, "").strip(), line.highWatermarks(),
-            line.voters(), line.proof(), line.check(), line.change())));
+        // The line above the table has a check that is the same throughout.
+        boolean checks = everyRow || at.isPresent()
+            || lines.stream().map(QuorumLine::check).filter(check -> !check.isEmpty()).distinct().count() > 1;
+        // Only the last column wraps, so long words about a change go there.
+        boolean changeLast = lines.stream().anyMatch(line -> line.change().length() > SHORT_CHANGE
+            || checks && line.row().isEmpty());
+        rows.add(new ArrayList<>(List.of(day.isEmpty() ? "from" : day, "high watermarks", "voters", "change", "outcome",
+            "cluster id")));
+        for (QuorumLine line : lines) {
+            String reason = line.row().isEmpty() && changeLast ? line.cause().orElseThrow().reason() : "";
+            rows.add(new ArrayList<>(List.of(When.text(line.from()).replace(day, "").strip(), line.highWatermarks(),
+                line.voters(), line.change() + (reason.isEmpty() ? "" : "; " + reason),
+                reason.isEmpty() ? line.outcome() : line.standing().word(), line.check())));
+        }
+        for (List<String> row : rows) {
+            if (!checks) {
+                row.remove(row.size() - 1);
+            }
+            if (changeLast) {
+                row.add(row.remove(CHANGE_COLUMN));
+            }
+        }
         page.blank().table(0, rows).blank();
     }
 
     private void doubts(QuorumTable table) {
         CaptureHistory cluster = table.cluster().cluster();
+        String whose = Split.all(cluster).stream().findFirst().map(split -> " That is the log of " + split.main().name() + ".")
+            .orElse("");
+        cluster.main().ifPresent(main -> page.line(0, 2, QuorumWords.provenUpTo(main) + whose));
+        if (at.isEmpty()) {
+            table.blindSpot().ifPresent(sentence -> page.line(0, 2, sentence));
+        }
         Lookalikes.found(table.cluster().analysis().profile())
             .ifPresent(numbers -> page.line(0, 2, "The ClusterIdRecord was " + numbers + "."));
         cluster.main().map(Branch::staticVoters).filter(fixed -> !fixed.agree()).ifPresent(fixed ->
             page.line(0, 2, "The static voters of the next election are unknown, because " + fixed.source() + "."));
-        long asked = at.orElse(cluster.main().map(Branch::exposedEnd).orElse(0L));
-        Watermarks.at(cluster, asked).stream().flatMap(answer -> QuorumWords.assumes(answer, asked).stream()).distinct()
+        // The answer at the top rests on the proof of the last committed voters.
+        long asked = at.orElseGet(() -> table.committed().stream().mapToLong(CommittedSpan::first).max().orElse(0));
+        Stream<String> ofTime = askedFor.then().stream()
+            .flatMap(then -> then.assumptions().stream().map(one -> "the proof for that time assumes that " + one.text()));
+        Stream.concat(ofTime, Watermarks.at(cluster, asked).stream().flatMap(one -> QuorumWords.assumes(one, asked).stream()))
+            .distinct()
             .forEach(clause -> page.line(0, 2, English.sentences(List.of(clause)) + "."));
         boolean onYourWord = cluster.branches().stream().flatMap(branch -> branch.proofs().stream())
             .anyMatch(proof -> proof.kind() == ProofKind.OPERATOR);

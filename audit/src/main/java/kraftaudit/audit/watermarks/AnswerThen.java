@@ -1,7 +1,9 @@
 package kraftaudit.audit.watermarks;
 
+import java.util.List;
 import java.util.Optional;
-import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.Assumption;
+import kraftaudit.replay.Proof;
 
 /**
  * The committed voters at a time. Kafka does not store when its high watermark moved, so only bounds are known.
@@ -10,10 +12,31 @@ import kraftaudit.replay.VoterSource;
  * @param atMost   where the copied log ended then
  * @param earliest the answer at {@code atLeast}; empty at 0
  * @param latest   the answer at {@code atMost}
+ * @param onTrack  whether this log is proven to have been the quorum's then. A leader that is cut off goes on writing, while
+ *                 another one can change the voters
+ * @param pending  the answer in the log of the leader of that time, if it had written other voters that this branch lacks
  */
-public record AnswerThen(long atLeast, long atMost, Optional<VoterAnswer> earliest, VoterAnswer latest) {
+public record AnswerThen(long atLeast, long atMost, Optional<VoterAnswer> earliest, VoterAnswer latest, boolean onTrack,
+    Optional<VoterAnswer> pending) {
+    public Standing standing() {
+        return latest.standing() == Standing.COMMITTED && (isOpen() || !onTrack) ? Standing.UNDECIDED : latest.standing();
+    }
+
+    /** What Kafka can have broken without a trace, if only such a proof shows that the voters were committed by then. */
+    public List<Assumption> assumptions() {
+        List<Proof> proofs = latest.branch().proofs().stream().filter(proof -> proof.kind().exposed() && proof.shownAt() < atMost
+            && proof.endOffset() >= latest.span().from() && proof.endOffset() <= atLeast).toList();
+        return proofs.stream().anyMatch(Proof::isFirm) ? List.of() : proofs.stream().limit(1)
+            .flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).toList();
+    }
+
+    /** The voters of a change that was in progress. */
+    public Optional<List<Integer>> appended() {
+        return pending.flatMap(VoterAnswer::ids);
+    }
+
     /** Whether the latest voters come from a record that may not have been committed yet. */
     public boolean isOpen() {
-        return latest.ids().isPresent() && latest.span().source() != VoterSource.STATIC && latest.span().from() > atLeast;
+        return latest.ids().isPresent() && !latest.assumed() && latest.span().from() > atLeast;
     }
 }

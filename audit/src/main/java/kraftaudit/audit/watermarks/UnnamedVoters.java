@@ -7,7 +7,7 @@ import kraftaudit.replay.CaptureHistory;
 import kraftaudit.replay.copy.CopyHistory;
 import kraftaudit.replay.copy.VoterSet;
 
-/** Log directories without a readable cluster.id that may be a voter's. KIP-1262 allows that only for brokers and observers. */
+/** Log directories without a readable cluster.id that may be a voter's. Not every version of KIP-1262 allows that. */
 public final class UnnamedVoters {
     public static final String WHY_UNDECIDED = "a node that may be a voter has no meta.properties with a readable cluster.id";
 

@@ -1,13 +1,17 @@
 package kraftaudit.audit.watermarks;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.replay.Assumption;
 import kraftaudit.replay.Branch;
 import kraftaudit.replay.Proof;
+import kraftaudit.replay.ProofKind;
 import kraftaudit.replay.Status;
+import kraftaudit.replay.VoterSource;
 import kraftaudit.replay.VoterSpan;
 
 /**
@@ -35,13 +39,14 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
 
     /** What Kafka can have broken without a trace, if no firm proof shows as much of a high watermark that has this answer. */
     public List<Assumption> assumptions(long highWatermark) {
-        List<Proof> proofs = branch.proofs().stream()
-            .filter(proof -> proof.endOffset() >= highWatermark && (proof.kind().exposed() || !exposed)).toList();
-        if (below != Status.PROVEN || proofs.stream().anyMatch(Proof::isFirm)) {
+        Predicate<Proof> counts = proof -> proof.endOffset() >= highWatermark && (proof.kind().exposed() || !exposed);
+        if (below != Status.PROVEN || Math.max(1, highWatermark) <= branch.firmEnd(exposed)) {
             return List.of();
         }
-        return proofs.stream().flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen).distinct()
-            .sorted().toList();
+        // One proof is enough, so it is the one that assumes the least.
+        return branch.proofsOf(Math.max(0, highWatermark - 1)).stream().filter(counts)
+            .map(proof -> proof.assumptions().stream().filter(Assumption::canBreakUnseen).sorted().toList())
+            .min(Comparator.comparingInt(List::size)).orElse(List.of());
     }
 
     /** Node ids, ascending; empty if the voters are unknown. */
@@ -59,14 +64,48 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         return votersAreKnown() && below == Status.PROVEN && !disputed;
     }
 
+    public Standing standing() {
+        if (disputed) {
+            return Standing.SPLIT;
+        } else if (below == Status.LOST || span.status().equals(Optional.of(Status.LOST))) {
+            return Standing.LOST;
+        } else if (span.voters().isEmpty()) {
+            return Standing.UNDECIDED;
+        } else if (bootstrap || span.isAsFormatted()) {
+            return Standing.AS_FORMATTED;
+        } else if (assumed) {
+            return Standing.BY_THE_SETTINGS;
+        }
+        return isProven() ? Standing.COMMITTED : Standing.UNDECIDED;
+    }
+
+    /** Whether these are static voters, and the record of an election lists them. */
+    public boolean isElected() {
+        return span.source() == VoterSource.STATIC && span.voters().isPresent() && !assumed;
+    }
+
+    /** The kinds of proof that reach a high watermark with this answer, the strongest first. */
+    public List<ProofKind> proofs(long highWatermark) {
+        if (!status().equals(Optional.of(Status.PROVEN))) {
+            return List.of();
+        }
+        List<Proof> covering = branch.proofsOf(Math.max(0, highWatermark - 1));
+        // A checkpoint ahead of the log, or another branch, can be the only proof.
+        return covering.isEmpty() ? span.proofs() : covering.stream().map(Proof::kind).toList();
+    }
+
     /** The weaker of the proofs for the voters record and for the one below the high watermark; empty if no record has them. */
     public Optional<Status> status() {
+        if (isElected()) {
+            return Optional.of(below);
+        }
         return span.status().map(ofRecord -> below == Status.PROVEN || ofRecord == Status.LOST ? ofRecord : below);
     }
 
     /** The span, cut to high watermarks that have this answer and with no more than their proof. */
     public VoterSpan cut(long first, long last) {
-        return new VoterSpan(first, last, span.source(), status(), status().equals(span.status()) ? span.proofs() : List.of(),
+        List<ProofKind> ofRecord = status().equals(span.status()) ? span.proofs() : List.of();
+        return new VoterSpan(first, last, span.source(), status(), isElected() ? proofs(first) : ofRecord,
             span.voters(), span.record(), span.kraftVersion(), span.copies(), span.why());
     }
 

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.event.RecordAt;
 import kraftaudit.reader.event.VoterKey;
@@ -62,14 +63,46 @@ public final class Watermarks {
         return cluster.branches().stream().flatMap(branch -> new Watermarks(cluster, branch).at(highWatermark).stream()).toList();
     }
 
-    /** The same for a time, at which the main branch ended at {@code mainEnd}. Each side of a split has its own end. */
-    public static List<AnswerThen> atTime(CaptureHistory cluster, long time, long mainEnd) throws IOException {
+    /** The same for a time. Each side of a split has its own end then, and a branch that does not cover it has no answer. */
+    public static List<AnswerThen> atTime(CaptureHistory cluster, long time) throws IOException {
         List<AnswerThen> answers = new ArrayList<>();
         for (Branch branch : cluster.branches()) {
             Watermarks watermarks = new Watermarks(cluster, branch);
-            watermarks.whileLogEndedAt(branch.isMain() ? mainEnd : watermarks.endAt(time)).ifPresent(answers::add);
+            if (watermarks.outside(time).isEmpty()) {
+                long end = watermarks.endAt(time);
+                watermarks.between(watermarks.reachedBy(end, time), end, watermarks.pending(end, time)).ifPresent(answers::add);
+            }
         }
         return answers;
+    }
+
+    /** Empty if the branch has the records of a time, in milliseconds since 1970. */
+    public Optional<Outside> outside(long time) throws IOException {
+        LogClock clock = new LogClock(cluster, branch);
+        if (clock.start().isEmpty()) {
+            return Optional.of(Outside.GAP);
+        }
+        OptionalLong next = clock.firstAfter(time);
+        if (next.isEmpty()) {
+            return time > clock.end().orElse(time) ? Optional.of(Outside.AFTER) : Optional.empty();
+        }
+        if (branch.held().epochAt(next.getAsLong() - 1).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(next.getAsLong() == branch.held().startOffset() ? Outside.BEFORE : Outside.GAP);
+    }
+
+    /** The branch on which the leader went on writing after the last of its records that this branch has. */
+    public Optional<Branch> tail(long end) {
+        OptionalInt epoch = branch.held().epochAt(end - 1);
+        return cluster.branches().stream().filter(tail -> tail.forkOffset().equals(OptionalLong.of(end))
+            && tail.held().epochAt(end).equals(epoch) && !branch.held().epochAt(end).equals(epoch)).findFirst();
+    }
+
+    private Optional<VoterAnswer> pending(long end, long time) throws IOException {
+        Optional<Watermarks> tail = tail(end).map(other -> new Watermarks(cluster, other));
+        return tail.isEmpty() ? Optional.empty() : tail.get().evenIfLost(tail.get().endAt(time))
+            .filter(answer -> !answer.ids().equals(at(end).flatMap(VoterAnswer::ids)));
     }
 
     /** Empty beyond the end of the branch, up to its fork, and above a lost record, where there never was a high watermark. */
@@ -96,12 +129,21 @@ public final class Watermarks {
         return new LogClock(cluster, branch).firstAfter(time).orElse(branch.held().endOffset());
     }
 
-    /** What was certain while the log ended at an offset. Later records, and files such as checkpoints, do not say when. */
-    public Optional<AnswerThen> whileLogEndedAt(long end) {
-        long reached = branch.proofs().stream()
-            .filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0 && proof.shownAt() < end)
-            .mapToLong(Proof::endOffset).max().orElse(0);
-        return at(end).map(latest -> new AnswerThen(reached, end, atOrOnMain(reached).filter(earliest -> reached > 0), latest));
+    /** The high watermark that the records until a time prove. Later records, and files such as checkpoints, do not say when. */
+    private long reachedBy(long end, long time) {
+        Stream<Proof> own = branch.proofs().stream().filter(proof -> proof.shownAt() < end);
+        Stream<Proof> ofTail = tail(end).stream().flatMap(tail -> tail.proofs().stream()).filter(Proof::isFirm);
+        return Stream.concat(own, ofTail)
+            .filter(proof -> BY_RECORDS.contains(proof.kind()) && proof.timestamp() >= 0 && proof.timestamp() <= time)
+            .mapToLong(Proof::endOffset).filter(reached -> reached <= end).max().orElse(0);
+    }
+
+    /** The answer while the high watermark was at least {@code reached}, and the log ended at {@code end}. */
+    public Optional<AnswerThen> between(long reached, long end, Optional<VoterAnswer> pending) {
+        // Whatever was committed by then comes before a committed record that was written later.
+        boolean onTrack = branch.isProven(Math.min(end, branch.held().endOffset() - 1));
+        Optional<VoterAnswer> earliest = reached > 0 ? atOrOnMain(reached) : Optional.empty();
+        return at(end).map(latest -> new AnswerThen(reached, end, earliest, latest, onTrack, pending));
     }
 
     private Status below(long highWatermark) {
@@ -163,7 +205,10 @@ public final class Watermarks {
         return beginsLost() || branch.isMain() ? branch.spans() : rows();
     }
 
-    /** The same for a list, in which a row ends where its status does. Of the lost records, only voters records have a row. */
+    /**
+     * The same for a list, in which a row ends where its status does. Of the lost records, only voters records have a row. A row
+     * of static voters has the status of the election that begins it.
+     */
     private List<VoterSpan> rows() {
         List<VoterSpan> rows = new ArrayList<>();
         NavigableSet<Long> borders = borders();
@@ -174,17 +219,22 @@ public final class Watermarks {
             }
             int end = rows.size() - 1;
             boolean goesOn = end >= 0 && first > answer.span().from() && rows.get(end).to() == first - 1
-                && rows.get(end).status().equals(answer.status());
+                && (answer.span().source() == VoterSource.STATIC || rows.get(end).status().equals(answer.status()));
             long next = Objects.requireNonNullElse(borders.higher(first), end() + 1);
-            rows.add(answer.cut(goesOn ? rows.remove(end).from() : first, next - 1));
+            long from = goesOn ? rows.remove(end).from() : first;
+            rows.add(evenIfLost(from).orElseThrow().cut(from, next - 1));
         }
         return rows;
     }
 
     /** All rows, or that of one high watermark, if it can have been one. */
     public List<VoterSpan> rows(OptionalLong asked) {
-        return rows().stream().filter(row -> asked.stream().allMatch(highWatermark -> row.from() <= highWatermark
-            && highWatermark <= row.to() && at(highWatermark).isPresent())).toList();
+        if (asked.isEmpty()) {
+            return rows();
+        }
+        long highWatermark = asked.getAsLong();
+        return rows().stream().filter(row -> row.from() <= highWatermark && highWatermark <= row.to())
+            .flatMap(row -> at(highWatermark).map(answer -> answer.cut(row.from(), row.to())).stream()).toList();
     }
 
     /** A log cannot be committed beyond a lost record, even if nothing excludes the later ones themselves. */
@@ -205,6 +255,9 @@ public final class Watermarks {
 
     /** The last high watermark of a span that is proven to have been reached. */
     public OptionalLong reachedTo(VoterSpan span) {
+        if (span.from() <= span.to() && isExposed(span.to())) {
+            return OptionalLong.of(span.to());
+        }
         return LongStream.concat(provenTo(span).stream(), branch.proofs().stream().mapToLong(Proof::endOffset))
             .filter(to -> span.from() <= to && to <= span.to() && isExposed(to)).max();
     }

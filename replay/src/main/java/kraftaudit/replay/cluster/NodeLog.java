@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import kraftaudit.reader.identity.ServerSettings;
+import kraftaudit.replay.traces.RaftMessage;
 
 /**
  * Everything that the text logs say about one node of one cluster.
@@ -17,15 +18,24 @@ import kraftaudit.reader.identity.ServerSettings;
  * @param processes in the order of their starts
  * @param events    by their first time; without those whose role is {@link Role#LIFE}
  * @param failedCalls its latest calls to other nodes that failed, by their first time
+ * @param raftLines what it logged about its voters and its metadata log, in order
  */
 public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
-    List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls) {
+    List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls,
+    List<RaftLine> raftLines) {
     public NodeLog {
         files = List.copyOf(files);
         offsets = List.copyOf(offsets);
         processes = List.copyOf(processes);
         events = List.copyOf(events);
         failedCalls = List.copyOf(failedCalls);
+        raftLines = List.copyOf(raftLines);
+    }
+
+    /** A log without lines of the Raft client. */
+    public NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<String> files, ZoneSource zoneSource,
+        List<ZoneOffset> offsets, List<KafkaProcess> processes, List<LogEvent> events, List<FailedCalls> failedCalls) {
+        this(nodeId, clusterId, files, zoneSource, offsets, processes, events, failedCalls, List.of());
     }
 
     /** A log without failed calls. */
@@ -57,6 +67,11 @@ public record NodeLog(OptionalInt nodeId, Optional<String> clusterId, List<Strin
      * @param highWatermark what it had known to be committed
      */
     public record Truncation(String partition, long offset, long highWatermark, LogTime time, LogLine line) {
+    }
+
+    /** @param mayBeForged whether it stands where a client's group id could have put it */
+    @SuppressWarnings("exports")
+    public record RaftLine(LogTime time, LogLine line, RaftMessage message, boolean mayBeForged) {
     }
 
     /** Requests that the authorizer refused. */

@@ -14,7 +14,7 @@ final class ClientText {
     private static final List<String> WITHOUT_IDS = List.of("Elected as ", "Resigned as ", "Scheduling ", "Finished ", "Started ",
         "Starting up", "Startup complete", "Shutting down", "Shutdown complete");
 
-    private final List<Burst> waiting = new ArrayList<>();
+    private final List<Runnable> waiting = new ArrayList<>();
     /** The characters that an id can still have; negative outside of its reach. */
     private int left = -1;
 
@@ -33,6 +33,13 @@ final class ClientText {
         }
     }
 
+    /** Runs an action if it turns out that a client could have forged the next entry. */
+    void watch(Runnable doubt) {
+        if (isInReach()) {
+            waiting.add(doubt);
+        }
+    }
+
     /** Whether the next entry begins where an id could still go on. */
     boolean isInReach() {
         return left >= 0;
@@ -40,10 +47,10 @@ final class ClientText {
 
     private void withinReach(Entry entry, Burst burst) {
         if (burst != null) {
-            waiting.add(burst);
+            waiting.add(burst::doubt);
         }
         if (entry.logger().contains(".coordinator.")) {
-            waiting.forEach(Burst::doubt);
+            waiting.forEach(Runnable::run);
             waiting.clear();
         }
         left -= entry.length();

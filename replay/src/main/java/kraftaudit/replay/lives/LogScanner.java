@@ -25,11 +25,13 @@ import kraftaudit.replay.catalogue.Cleaner;
 import kraftaudit.replay.cluster.Field;
 import kraftaudit.replay.cluster.Role;
 import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.traces.RaftMessage;
 
 /** Reads one text log, and folds its entries into runs of bursts. Its memory is bounded by a budget of bursts. */
 public final class LogScanner {
     /** Runs kept of one file. The oldest go first. */
     private static final int MOST_RUNS = 10_000;
+    private static final int MOST_RAFT_LINES = 100_000;
     private static final int MOST_CACHED = 256;
     private static final int LONGEST_CACHED = 1000;
     private static final Pattern SEGMENT_TIMES =
@@ -45,6 +47,8 @@ public final class LogScanner {
     private final SettingsDumps dumps = new SettingsDumps();
     private final Map<String, String> cleaned = new HashMap<>();
     private final EventBudget budget;
+    private final Map<RaftMessage, RaftMessage> raftMessages = new HashMap<>();
+    private int raftLines;
     private long overLimit;
     private Writer writer;
     private RunFinder finder;
@@ -141,6 +145,7 @@ public final class LogScanner {
         run.spells.accept(text, from, stamp, entry.line(), message);
         run.ends.accept(text, from, stamp, entry.line(), message);
         run.loading.accept(text, from, stamp);
+        RaftMessages.parse(text, from).ifPresent(said -> acceptRaft(run, said));
         message = message == null ? null : inCampaign(run, message);
         if (stamp.hasOffset()) {
             run.noteOffset(stamp);
@@ -165,6 +170,16 @@ public final class LogScanner {
             burst = record(run, from, message, hasReason ? catalogue.reason(entry.thrown()) : null);
         }
         finder.clientText.accept(entry, from, burst);
+    }
+
+    /** Every start logs the same sets of voters again, and they are kept once. */
+    private void acceptRaft(Run run, RaftMessage message) {
+        if (raftLines < MOST_RAFT_LINES) {
+            RaftMessage kept = ++raftLines == MOST_RAFT_LINES ? RaftMessage.Break.GAP : message;
+            finder.clientText.watch(run.raft.add(stamp, entry.line(), raftMessages.computeIfAbsent(kept, first -> first)));
+        } else {
+            overLimit++;
+        }
     }
 
     /** Kafka warns of a timestamp that is ahead by a millisecond. That delays retention by as much, and blocks nothing. */

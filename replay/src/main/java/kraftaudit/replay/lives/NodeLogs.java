@@ -116,7 +116,8 @@ public final class NodeLogs {
         List<FailedCalls> calls = runs.stream().flatMap(run -> run.spells.calls(run.line.file(), stamp -> clock.time(run, stamp)))
             .sorted(Comparator.comparing(FailedCalls::first)).toList();
         return new NodeLog(nodeId, Optional.of(owner.cluster()).filter(id -> !id.isEmpty()),
-            runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls);
+            runs.stream().map(run -> run.line.file()).distinct().toList(), clock.source(), offsets, processes, events, calls,
+            RaftLines.of(runs, clock, order));
     }
 
     private static List<Mark> marks(Run run, NodeClock clock) {

@@ -24,6 +24,7 @@ final class Run {
     final List<Burst> bursts = new ArrayList<>();
     final CallSpells spells = new CallSpells();
     final LogEnds ends = new LogEnds();
+    final RaftLines raft = new RaftLines();
     final LogLoading loading = new LogLoading();
     /** The latest burst of each key. */
     Map<Burst.Key, Burst> open = new HashMap<>();

@@ -1,5 +1,6 @@
 package kraftaudit.audit.quorum.rows;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kraftaudit.audit.ClusterReport;
@@ -24,6 +25,19 @@ public record ClusterIdNow(Result result, Optional<Integer> level, Optional<Stri
             .orElseGet(() -> new ClusterIdNow(last.clusterIdResult(), last.facts().flatMap(QuorumRow.Facts::level),
                 last.facts().flatMap(QuorumRow.Facts::clusterId), Optional.empty()));
         return ClusterIdWords.fails(table) ? new ClusterIdNow(Result.FAIL, now.level, now.id, now.bootstrap) : now;
+    }
+
+    /** The result in the terms of a row. */
+    public ClusterIdCheck check(List<String> brokenRules) {
+        if (brokenRules.contains("M13")) {
+            return ClusterIdCheck.PREMATURE;
+        }
+        return switch (result) {
+            case PASS -> ClusterIdCheck.MATCHES;
+            case FAIL -> id.isEmpty() && !brokenRules.isEmpty() ? ClusterIdCheck.MISSING : ClusterIdCheck.DIFFERS;
+            case NOT_APPLICABLE -> ClusterIdCheck.NOT_REQUIRED;
+            case UNDECIDED -> ClusterIdCheck.UNKNOWN;
+        };
     }
 
     /** The first leader can still write a record that the file lacks. */

@@ -2,15 +2,20 @@ package kraftaudit.audit.quorum.rows;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kraftaudit.audit.English;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.Finding;
 import kraftaudit.audit.Need;
 import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
+import kraftaudit.audit.analysis.Analysis;
 import kraftaudit.audit.quorum.rows.ClusterIdCheck.Result;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.words.Names;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.CopyId;
 
 /** The cluster id check of a whole table in one clause. The terminal, the report and the window all print this one. */
 public final class ClusterIdWords {
@@ -45,9 +50,41 @@ public final class ClusterIdWords {
         return byProfile && table.cluster().analysis().profile().tentative();
     }
 
-    /** The result, and why the check fails or is undecided. */
+    /** The result, and why the check fails or is undecided. Where it does not apply, whether the nodes agree on the id. */
     public static String summary(CheckedLog table) {
-        return result(table) + reason(table).map(why -> ", because " + why).orElse("");
+        return result(table) + reason(table).map(why -> ", because " + why).orElse("")
+            + (ClusterIdNow.of(table).result() == Result.NOT_APPLICABLE ? "; " + agreement(table.cluster().analysis()) : "");
+    }
+
+    /** What meta.properties says on the nodes of a cluster that has at most one id. */
+    public static String agreement(Analysis analysis) {
+        List<CopyId> own = directories(analysis.cluster()).toList();
+        long all = nodes(own.stream());
+        long named = nodes(own.stream().filter(copy -> copy.clusterId().isPresent()));
+        if (named == 0) {
+            return "no node shows its id";
+        }
+        // A node that was formatted with another id never joins, and so counts as a cluster of its own.
+        List<Integer> strangers = analysis.neighbours().stream().flatMap(other -> directories(other.cluster()))
+            .filter(copy -> copy.clusterId().filter(id -> !analysis.cluster().clusterIds().contains(id)).isPresent())
+            .flatMapToInt(copy -> copy.nodeId().stream()).distinct().sorted().boxed().toList();
+        if (!strangers.isEmpty()) {
+            return "the files of " + Names.nodes("node", strangers) + " have another id";
+        } else if (named == 1) {
+            return "only one node's id was examined";
+        } else if (named < all) {
+            return named + " nodes have the same id, and " + (all - named) + Names.verb(all - named, "shows", "show") + " none";
+        }
+        return (all == 2 ? "both" : "all " + all) + " nodes have the same id";
+    }
+
+    private static Stream<CopyId> directories(CaptureHistory cluster) {
+        return Stream.concat(cluster.copies().stream().map(CopyHistory::id),
+            cluster.others().stream().map(CaptureHistory.OtherDirectory::id));
+    }
+
+    private static long nodes(Stream<CopyId> directories) {
+        return directories.map(copy -> copy.nodeId().isPresent() ? copy.nodeId().toString() : copy.label()).distinct().count();
     }
 
     /** Such as {@code passes at high watermarks 26 to 122}. */
@@ -133,7 +170,7 @@ public final class ClusterIdWords {
         return table.rows().stream().filter(row -> row.clusterIdResult() != Result.UNDECIDED).toList();
     }
 
-    private static List<String> brokenRules(CheckedLog table) {
+    public static List<String> brokenRules(CheckedLog table) {
         return table.cluster().findings().stream()
             .filter(finding -> finding.rule().needs().contains(Need.PROFILE) && finding.severity() != Severity.NOTE)
             .map(Finding::ruleId).distinct().sorted().toList();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kraftaudit.audit.Family;
 import kraftaudit.audit.MetadataVersions;
+import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.reader.record.Profile;
 import kraftaudit.replay.Status;
@@ -79,6 +80,13 @@ public record QuorumRow(long from, long until, OptionalLong first, OptionalLong 
         }
         boolean voters = known.nodesAreKnown() || known.voters().bootstrap();
         return voters && known.check() != ClusterIdCheck.UNKNOWN ? Result.PASS : Result.UNDECIDED;
+    }
+
+    /** The word for its voters. */
+    public Standing standing() {
+        Standing ofVoters = facts.map(known -> known.voters().standing()).orElse(Standing.NOT_EXAMINED);
+        boolean broken = !brokenRules(Family.E).isEmpty() || !brokenRules(Family.V).isEmpty();
+        return broken && ofVoters != Standing.SPLIT ? Standing.FAILS : ofVoters;
     }
 
     /** The result of the cluster id check alone. */

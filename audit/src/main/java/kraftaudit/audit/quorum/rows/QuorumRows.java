@@ -20,6 +20,7 @@ import kraftaudit.audit.Profiles;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.quorum.rows.QuorumRow.Place;
+import kraftaudit.audit.settings.Releases;
 import kraftaudit.audit.watermarks.UnnamedVoters;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.audit.watermarks.Watermarks;
@@ -148,7 +149,8 @@ public final class QuorumRows {
         }
         long at = offset;
         // Without a step, no copy has ever seen a metadata.version. That is only certain if the log begins at 0.
-        boolean levelKnown = levels.map(steps -> steps.at(at).known()).orElse(ids.at(at).known());
+        boolean levelKnown = levels.map(steps -> steps.at(at).known()).orElse(ids.at(at).known())
+            && !branch.state().features().containsKey(Releases.CONFLUENT_LEVEL);
         Optional<Integer> level = levels.flatMap(steps -> steps.at(at).value());
         boolean supported = level.orElse(0) >= firstLevel;
         Optional<Boolean> required = !levelKnown || supported && guessed ? Optional.empty() : Optional.of(supported);

@@ -1,0 +1,70 @@
+package kraftaudit.audit.quorum;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import kraftaudit.audit.quorum.rows.QuorumRow;
+import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
+import kraftaudit.audit.watermarks.Standing;
+import kraftaudit.audit.watermarks.VoterAnswer;
+
+/** Joins the rows that differ only in what a reader does not see, such as the kind of their proof. */
+final class JoinedRows {
+    private JoinedRows() {
+    }
+
+    /** A row begins wherever one of its words or the metadata.version changes. */
+    static List<QuorumRow> byLevel(List<QuorumRow> rows) {
+        return joined(rows, (one, next) -> one.standing() == next.standing() && facts(one).level().equals(facts(next).level()));
+    }
+
+    /**
+     * A row begins only where the voters or the cluster id check change. What says nothing new has none: the first batch of a new
+     * cluster, unproven records that change nothing, and the stretches between checkpoints that have no log at all.
+     */
+    static List<QuorumRow> byVoters(QuorumTable table) {
+        List<QuorumRow> rows = joined(table.allRows(), (one, next) -> one.standing() == next.standing());
+        boolean onlyCheckpoints = table.cluster().cluster().main().filter(main -> main.held().isEmpty()).isPresent();
+        List<QuorumRow> telling = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            QuorumRow row = rows.get(i);
+            boolean firstBatch = row.facts().isPresent() && facts(row).voters().bootstrap();
+            boolean tail = i > 0 && row.standing() == Standing.UNDECIDED && continues(rows.get(i - 1), row);
+            if (row.result() == QuorumRow.Result.FAIL || !(firstBatch || tail || onlyCheckpoints && row.facts().isEmpty())) {
+                telling.add(row);
+            }
+        }
+        return telling.isEmpty() ? rows : telling;
+    }
+
+    private static List<QuorumRow> joined(List<QuorumRow> rows, BiPredicate<QuorumRow, QuorumRow> alike) {
+        List<QuorumRow> joined = new ArrayList<>();
+        for (QuorumRow row : rows) {
+            int end = joined.size() - 1;
+            if (end >= 0 && continues(joined.get(end), row) && alike.test(joined.get(end), row)) {
+                QuorumRow first = joined.remove(end);
+                joined.add(new QuorumRow(first.from(), row.until(), first.first(), row.last(), row.place(), row.facts(),
+                    row.brokenRules()));
+            } else {
+                joined.add(row);
+            }
+        }
+        return joined;
+    }
+
+    private static boolean continues(QuorumRow one, QuorumRow next) {
+        if (one.facts().isEmpty() || next.facts().isEmpty()) {
+            return false;
+        }
+        VoterAnswer voters = facts(one).voters();
+        VoterAnswer later = facts(next).voters();
+        return voters.branch() == later.branch() && one.last().orElseThrow() + 1 == next.first().orElseThrow()
+            && voters.bootstrap() == later.bootstrap() && voters.span().voters().equals(later.span().voters())
+            && voters.actedOn().equals(later.actedOn()) && facts(one).check() == facts(next).check()
+            && one.brokenRules().equals(next.brokenRules());
+    }
+
+    private static Facts facts(QuorumRow row) {
+        return row.facts().orElseThrow();
+    }
+}

@@ -1,0 +1,28 @@
+package kraftaudit.audit.reconfiguration;
+
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.reader.event.Voter;
+
+/**
+ * A change of the voters as one source shows it.
+ *
+ * @param place  the offset of its record, or without one that of the voters that it would have changed
+ * @param latest the time by which it had happened; {@link Long#MAX_VALUE} if nothing shows one
+ */
+record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoch, Effect effect, Source source, Fate fate) {
+    /** An outcome, with the texts of {@link Reconfiguration}. */
+    record Fate(Outcome outcome, String reason, String evidence) {
+    }
+
+    /** @param meant its effect in the light of the earlier changes */
+    Reconfiguration listed(Effect meant) {
+        return new Reconfiguration(timestamp, fate.outcome() == Outcome.ABORTED ? OptionalLong.empty() : OptionalLong.of(place),
+            epoch, meant.kind(), meant.voter().stream().mapToInt(Voter::id).findFirst(),
+            meant.voter().map(Voter::directoryId).filter(id -> !id.isZero()), meant.before(), meant.after(), fate.outcome(),
+            source, meant.words(fate.outcome() == Outcome.COMMITTED), fate.reason(), fate.evidence());
+    }
+}

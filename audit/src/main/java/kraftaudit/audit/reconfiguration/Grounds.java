@@ -1,0 +1,72 @@
+package kraftaudit.audit.reconfiguration;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import kraftaudit.audit.English;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.reconfiguration.Attempt.Fate;
+import kraftaudit.audit.words.Names;
+import kraftaudit.replay.Assumption;
+import kraftaudit.replay.Evidence;
+import kraftaudit.replay.Proof;
+
+/** Why a change has its outcome, in words. */
+final class Grounds {
+    private Grounds() {
+    }
+
+    /** @param proofs those that cover its record */
+    static Fate proven(String record, List<Proof> proofs) {
+        Optional<Proof> best = best(proofs);
+        List<Assumption> unseen = best.stream().flatMap(proof -> proof.assumptions().stream()).filter(Assumption::canBreakUnseen)
+            .toList();
+        return new Fate(Outcome.COMMITTED, "", record + best.map(proof -> "; proven by " + name(proof)).orElse("")
+            + assumes(unseen));
+    }
+
+    /**
+     * A record that a majority had acknowledged can only be replaced if one of them forgot it.
+     *
+     * @param proofs those of the records that took its place
+     */
+    static Fate lost(String record, OptionalInt successor, List<Proof> proofs) {
+        Optional<Proof> best = best(proofs);
+        Set<Assumption> assumed = EnumSet.of(Assumption.FSYNC, Assumption.NO_WIPED_VOTER);
+        best.ifPresent(proof -> assumed.addAll(proof.assumptions()));
+        String next = successor.isPresent() ? "controller " + successor.getAsInt() + " took over" : "the quorum went on";
+        return new Fate(Outcome.LOST, next + " without it", record
+            + best.map(proof -> "; other records were committed in its place, by " + name(proof)).orElse("") + assumes(assumed));
+    }
+
+    /** @param emptied the voters that may have acknowledged it before they lost their logs */
+    static Fate forgotten(String record, List<Integer> emptied) {
+        return new Fate(Outcome.UNDECIDED, "dropped, but it may have been committed first", record + "; "
+            + Names.nodes("controller", emptied) + " may have acknowledged it, and then came back without it");
+    }
+
+    static Fate open(String record) {
+        return new Fate(Outcome.UNDECIDED, "", record + "; nothing shows whether it was committed");
+    }
+
+    private static Optional<Proof> best(List<Proof> proofs) {
+        return proofs.stream().min(Comparator.comparing((Proof proof) -> !proof.kind().exposed())
+            .thenComparing(proof -> !proof.isFirm()));
+    }
+
+    private static String name(Proof proof) {
+        if (!proof.kind().exposed()) {
+            return proof.kind() + " of " + English.and(proof.evidence().stream().map(Evidence::copy).sorted().toList());
+        }
+        return proof.kind() + " at offset " + proof.shownAt();
+    }
+
+    private static String assumes(Collection<Assumption> assumptions) {
+        return assumptions.isEmpty() ? ""
+            : "; this assumes " + English.and(assumptions.stream().map(one -> "that " + one.text()).toList());
+    }
+}

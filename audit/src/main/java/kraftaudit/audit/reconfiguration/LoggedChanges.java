@@ -1,0 +1,206 @@
+package kraftaudit.audit.reconfiguration;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.audit.reconfiguration.Attempt.Fate;
+import kraftaudit.audit.words.Names;
+import kraftaudit.reader.event.Event;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.cluster.TextLogs;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.copy.Step;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** The voters records that nodes logged, and that no copy holds any more: they were truncated, or retention took them. */
+final class LoggedChanges {
+    /** The first batch of a log has an election, the kraft.version and the first voters. */
+    static final long FIRST_BATCH_END = 3;
+    /** By how much the clocks of two nodes may differ. */
+    private static final long SKEW_MS = 5000;
+
+    private final CaptureHistory cluster;
+    private final Branch main;
+    /** For each record, the best witness first. */
+    private final Map<RaftMessage.Voters, List<Sighting>> sightings = new LinkedHashMap<>();
+    private final List<NodeReplay.Abort> aborts = new ArrayList<>();
+    /** For each epoch, the lines that show a commit in it, by their end offset. */
+    private final Map<Integer, NavigableMap<Long, RaftLine>> commits = new HashMap<>();
+    private final List<RaftLine> wentBack = new ArrayList<>();
+    private final NavigableMap<Long, Event.LeaderChange> elections = new TreeMap<>();
+
+    /** The cluster must have a branch. */
+    LoggedChanges(CaptureHistory cluster, TextLogs logs) {
+        this.cluster = cluster;
+        main = cluster.main().orElseThrow();
+        main.state().events().only(Event.LeaderChange.class).forEach(election -> elections.put(election.at().offset(), election));
+        // Older lines are of a history that was formatted away.
+        long created = elections.containsKey(0L) ? elections.get(0L).at().timestamp() - SKEW_MS : 0;
+        for (NodeLog log : logs.nodes()) {
+            List<RaftLine> lines = log.raftLines().stream()
+                .filter(line -> line.message() instanceof RaftMessage.Break || line.time().utc().orElse(created) >= created)
+                .toList();
+            NodeReplay node = new NodeReplay(lines);
+            node.sightings().forEach(one -> sightings.computeIfAbsent(one.record(), first -> new ArrayList<>()).add(one));
+            aborts.addAll(node.aborts());
+            lines.forEach(this::note);
+        }
+        sightings.values().forEach(same -> same.sort(Comparator.comparing((Sighting one) -> one.line().mayBeForged())
+            .thenComparing(one -> one.arrival() != Sighting.Arrival.WRITTEN).thenComparing(one -> one.line().time())));
+    }
+
+    private void note(RaftLine line) {
+        if (line.message() instanceof RaftMessage.Committed commit && !line.mayBeForged()) {
+            commits.computeIfAbsent(commit.epoch(), epoch -> new TreeMap<>()).putIfAbsent(commit.endOffset(), line);
+        } else if (line.message() instanceof RaftMessage.WentBack) {
+            wentBack.add(line);
+        }
+    }
+
+    List<NodeReplay.Abort> aborts() {
+        return aborts;
+    }
+
+    /** The voters that a node had before a record. */
+    Optional<VoterSet> before(long offset, VoterSet voters) {
+        return before(sightings.getOrDefault(new RaftMessage.Voters(Effect.comparable(voters), offset), List.of()));
+    }
+
+    private static Optional<VoterSet> before(List<Sighting> same) {
+        return same.stream().flatMap(one -> one.before().stream()).findFirst();
+    }
+
+    List<Attempt> all() {
+        List<Attempt> attempts = new ArrayList<>();
+        sightings.forEach((record, same) -> {
+            // A change that is repeated can get the offset of the lost one, but only in a later epoch.
+            OptionalInt recorded = recordedIn(record);
+            int last = IntStream.concat(recorded.stream(), same.stream().filter(one -> one.arrival() == Sighting.Arrival.WRITTEN)
+                .mapToInt(Sighting::epoch)).max().orElse(-1);
+            boolean repeated = same.stream().anyMatch(one -> one.truncated().isPresent())
+                && same.stream().anyMatch(one -> one.epoch() >= 0 && one.epoch() < last);
+            Map<Boolean, List<Sighting>> isEarlier = same.stream().collect(Collectors.partitioningBy(
+                one -> repeated && one.epoch() < last && (one.epoch() >= 0 || one.truncated().isPresent())));
+            attempt(isEarlier.get(true)).ifPresent(attempts::add);
+            if (recorded.isEmpty()) {
+                attempt(isEarlier.get(false)).ifPresent(attempts::add);
+            }
+        });
+        return attempts;
+    }
+
+    /** The epoch in which a copy holds a record. */
+    private OptionalInt recordedIn(RaftMessage.Voters record) {
+        return cluster.branches().stream().map(branch -> branch.state().voters().at(record.offset()))
+            .filter(step -> step.offset() == record.offset() && step.cause().kind() == Cause.Kind.RECORD && has(step, record))
+            .mapToInt(step -> step.cause().epoch()).max();
+    }
+
+    private static boolean has(Step<VoterSet> step, RaftMessage.Voters record) {
+        return step.value().map(Effect::comparable).equals(Optional.of(record.voters()));
+    }
+
+    private Optional<Attempt> attempt(List<Sighting> same) {
+        if (same.isEmpty() || same.get(0).record().offset() < FIRST_BATCH_END) {
+            return Optional.empty();
+        }
+        Sighting best = same.get(0);
+        RaftMessage.Voters record = best.record();
+        OptionalLong time = best.line().time().utc();
+        Step<VoterSet> inLog = main.state().voters().at(record.offset() - 1);
+        Optional<VoterSet> before = before(same);
+        if (before.isEmpty() && has(inLog, record)) {
+            // It can be the content of a checkpoint, without the line that says so.
+            return Optional.empty();
+        }
+        if (before.isEmpty() && main.held().epochAt(record.offset() - 1).isPresent() && inLog.cause().epoch() <= best.epoch()) {
+            before = inLog.value().filter(set -> Effect.comparable(set).changeTo(record.voters()).isOneStep());
+        }
+        return Effect.between(before, record.voters()).map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
+            best.arrival() == Sighting.Arrival.LATER ? OptionalLong.empty() : time,
+            best.arrival() == Sighting.Arrival.WRITTEN ? OptionalInt.of(best.epoch()) : OptionalInt.empty(), effect,
+            Source.TEXT_LOG, fate(same)));
+    }
+
+    private Fate fate(List<Sighting> same) {
+        Sighting best = same.get(0);
+        long offset = best.record().offset();
+        List<String> truncations = same.stream().flatMap(one -> one.truncated().stream()).map(line -> line.line().toString())
+            .sorted().toList();
+        String seen = "logged at " + best.line().line()
+            + (truncations.isEmpty() ? "" : "; truncated at " + Names.some(truncations.stream()));
+        if (best.line().mayBeForged()) {
+            return new Fate(Outcome.UNDECIDED, "a client could have forged the line", seen);
+        }
+        boolean replaced = main.isProven(offset) && !isUndecodable(offset);
+        boolean dropped = replaced || same.stream().anyMatch(Sighting::overtaken);
+        Optional<String> commit = same.stream().flatMap(one -> commit(one).stream()).findFirst();
+        if (commit.isPresent() && (dropped || main.held().epochAt(offset).isPresent() && !isUndecodable(offset))) {
+            return new Fate(Outcome.UNDECIDED, "dropped, but it may have been committed first", seen + "; but " + commit.get());
+        }
+        if (commit.isPresent()) {
+            return new Fate(Outcome.COMMITTED, "by the text logs", seen + "; " + commit.get());
+        }
+        if (!dropped || cluster.conflict()) {
+            return Grounds.open(seen);
+        }
+        Optional<Event.LeaderChange> next = elections.headMap(offset, true).descendingMap().values().stream().limit(1)
+            .filter(election -> main.held().epochAt(offset).equals(OptionalInt.of(election.at().epoch()))).findFirst();
+        List<Integer> emptied = emptied(same, next);
+        return !emptied.isEmpty() ? Grounds.forgotten(seen, emptied) : Grounds.lost(seen,
+            next.stream().mapToInt(Event.LeaderChange::leaderId).findFirst(), replaced ? main.proofsOf(offset) : List.of());
+    }
+
+    private boolean isUndecodable(long offset) {
+        return main.state().events().from(offset).stream().limit(1).map(LogState.Sourced::event)
+            .anyMatch(event -> event.at().offset() == offset && event instanceof Event.Undecodable);
+    }
+
+    /** A leader never truncates. So what a node got in an epoch is committed with any later record of that epoch. */
+    private Optional<String> commit(Sighting one) {
+        long offset = one.record().offset();
+        Optional<RaftLine> inEpoch = Optional.ofNullable(commits.get(one.epoch())).map(ends -> ends.higherEntry(offset))
+            .map(Map.Entry::getValue);
+        Optional<String> logged = one.committed().or(() -> inEpoch).map(line -> line.line() + " shows a commit beyond it");
+        long endOfEpoch = one.epoch() < 0 ? 0 : main.held().endOfEpoch(one.epoch(), main.provenHeldEnd() - 1);
+        if (logged.isEmpty() && endOfEpoch > offset && main.isProven(endOfEpoch - 1)) {
+            return Optional.of("the metadata log has later committed records of epoch " + one.epoch());
+        }
+        return logged;
+    }
+
+    /** The voters that lost their logs between the record and its truncation. */
+    private List<Integer> emptied(List<Sighting> same, Optional<Event.LeaderChange> next) {
+        Sighting best = same.get(0);
+        VoterSet voters = best.record().voters();
+        // If no line has the time of the record, it is only known to be younger than the voters before it.
+        long earliest = main.state().voters().at(best.record().offset() - 1).cause().timestamp();
+        long from = best.line().time().utc().stream().filter(time -> best.epoch() >= 0 || earliest < 0).findFirst()
+            .orElse(earliest);
+        long until = same.stream().flatMap(one -> one.truncated().stream()).flatMapToLong(line -> line.time().utc().stream())
+            .min().orElse(Long.MAX_VALUE);
+        Stream<Integer> logged = wentBack.stream().filter(line -> from <= line.time().millis() && line.time().millis() <= until)
+            .map(line -> ((RaftMessage.WentBack) line.message()).node()).filter(voters::hasId);
+        return Stream.concat(EmptiedVoters.since(from, Optional.of(voters), next, cluster.copies()).stream(), logged).distinct()
+            .sorted().toList();
+    }
+}

@@ -1,0 +1,117 @@
+package kraftaudit.audit.reconfiguration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import kraftaudit.replay.cluster.NodeLog.RaftLine;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** Follows the voters of one node through its text log, as Kafka's VoterSetHistory did while the node ran. */
+final class NodeReplay {
+    /** A node that has followed a leader for this long is taken to have caught up. */
+    private static final long CATCHING_UP_MS = 60_000;
+
+    private final List<Sighting> sightings = new ArrayList<>();
+    private final List<Abort> aborts = new ArrayList<>();
+    private final NavigableMap<Long, VoterSet> held = new TreeMap<>();
+    /** The sightings that it has neither seen committed nor truncated, by offset. */
+    private final NavigableMap<Long, Sighting> open = new TreeMap<>();
+    /** Those that it has truncated. Another leader can still bring them back, until something else is committed. */
+    private final NavigableMap<Long, List<Sighting>> truncated = new TreeMap<>();
+    private long checkpointEnd = -1;
+    private int epoch = -1;
+    private boolean leads;
+    private long followsSince;
+
+    /** @param voters those of the leader then, with their offset */
+    record Abort(RaftLine line, RaftMessage.Aborted addition, Optional<Map.Entry<Long, VoterSet>> voters, OptionalInt epoch) {
+    }
+
+    NodeReplay(List<RaftLine> lines) {
+        lines.forEach(this::accept);
+        forget();
+    }
+
+    List<Sighting> sightings() {
+        return sightings;
+    }
+
+    List<Abort> aborts() {
+        return aborts;
+    }
+
+    private void accept(RaftLine line) {
+        RaftMessage message = line.message();
+        if (message instanceof RaftMessage.Voters voters) {
+            read(line, voters);
+        } else if (message instanceof RaftMessage.LoadsCheckpoint checkpoint) {
+            forget();
+            checkpointEnd = checkpoint.endOffset();
+        } else if (message instanceof RaftMessage.Truncated truncation) {
+            held.tailMap(truncation.endOffset()).clear();
+            drain(open.tailMap(truncation.endOffset()), dropped -> truncated
+                .computeIfAbsent(truncation.endOffset(), end -> new ArrayList<>()).add(dropped.truncatedBy(line, false)));
+        } else if (message instanceof RaftMessage.Committed commit && !line.mayBeForged()) {
+            commit(line, commit);
+        } else if (message instanceof RaftMessage.Entered entered) {
+            enter(line, entered.epoch(), entered.leads());
+        } else if (message instanceof RaftMessage.Aborted aborted) {
+            aborts.add(new Abort(line, aborted, Optional.ofNullable(held.lastEntry()),
+                leads ? OptionalInt.of(epoch) : OptionalInt.empty()));
+        } else if (message instanceof RaftMessage.Break) {
+            forget();
+            enter(line, -1, false);
+        }
+    }
+
+    private void enter(RaftLine line, int next, boolean asLeader) {
+        epoch = next;
+        leads = asLeader;
+        followsSince = line.time().millis();
+    }
+
+    private void read(RaftLine line, RaftMessage.Voters voters) {
+        if (!held.isEmpty() && held.lastKey() >= voters.offset()) {
+            // Lines are missing: only a start makes a node read an offset again.
+            forget();
+            enter(line, -1, false);
+        }
+        if (voters.offset() != checkpointEnd - 1) {
+            // A node can miss records after a truncation, and Kafka changes one voter at a time.
+            Optional<VoterSet> before = Optional.ofNullable(held.lastEntry()).map(Map.Entry::getValue)
+                .filter(set -> set.changeTo(voters.voters()).steps() <= 1);
+            Sighting.Arrival fetched = line.time().millis() - followsSince > CATCHING_UP_MS ? Sighting.Arrival.AT_ONCE
+                : Sighting.Arrival.LATER;
+            open.put(voters.offset(), new Sighting(line, voters, before, epoch, leads ? Sighting.Arrival.WRITTEN : fetched,
+                Optional.empty(), Optional.empty(), false));
+        }
+        held.put(voters.offset(), voters.voters());
+    }
+
+    /** Only within one file is it certain that no truncation is missing between two lines. */
+    private void commit(RaftLine line, RaftMessage.Committed commit) {
+        drain(open.headMap(commit.endOffset()),
+            kept -> sightings.add(kept.line().line().file().equals(line.line().file()) ? kept.committedBy(line) : kept));
+        drain(truncated.headMap(commit.endOffset()), all -> all.forEach(dropped -> sightings.add(
+            dropped.truncatedBy(dropped.truncated().orElseThrow(), !dropped.truncated().orElseThrow().mayBeForged()))));
+        leads &= commit.epoch() <= epoch;
+        epoch = Math.max(epoch, commit.epoch());
+    }
+
+    private void forget() {
+        held.clear();
+        drain(open, sightings::add);
+        drain(truncated, sightings::addAll);
+    }
+
+    private static <T> void drain(Map<Long, T> from, Consumer<T> to) {
+        from.values().forEach(to);
+        from.clear();
+    }
+}

@@ -1,0 +1,103 @@
+package kraftaudit.audit.reconfiguration;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.Reconfiguration.Kind;
+import kraftaudit.audit.answers.Reconfiguration.Outcome;
+import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.cluster.TextLogs;
+
+/**
+ * Every change of a cluster's voters.
+ *
+ * @param all        the oldest first
+ * @param unobserved whether the quorum is dynamic and no text log has a line of its Raft client, so that changes may be missing
+ */
+public record Reconfigurations(List<Reconfiguration> all, boolean unobserved) {
+    public static final String WITHOUT_TEXT_LOGS = "Without the controllers' server.log, a change that was truncated or aborted "
+        + "would not show.";
+
+    public Reconfigurations {
+        all = List.copyOf(all);
+    }
+
+    /** Worked out once for each analysis. */
+    public static Reconfigurations of(Analysis analysis) {
+        return analysis.derived(Reconfigurations.class, self -> of(self.cluster(), self.textLogs()));
+    }
+
+    public static Reconfigurations of(CaptureHistory cluster, TextLogs logs) {
+        if (cluster.main().isEmpty()) {
+            return new Reconfigurations(List.of(), false);
+        }
+        LoggedChanges logged = new LoggedChanges(cluster, logs);
+        List<Attempt> attempts = new ArrayList<>(logged.all());
+        attempts.addAll(AbortedAdditions.of(cluster, logged.aborts()));
+        // Two branches can share records that the main one lacks.
+        Set<List<Object>> records = new HashSet<>();
+        cluster.branches().stream().flatMap(branch -> new RecordedChanges(cluster, branch, logged).all().stream())
+            .filter(one -> records.add(List.of(one.place(), one.epoch(), one.effect()))).forEach(attempts::add);
+        Set<Integer> controllers = cluster.main().get().state().voters().steps().stream().flatMap(step -> step.value().stream())
+            .flatMap(set -> set.ids().stream()).collect(Collectors.toSet());
+        return new Reconfigurations(listed(inOrder(attempts)), !controllers.isEmpty() && logs.nodes().stream()
+            .noneMatch(log -> controllers.contains(log.nodeId().orElse(-1)) && !log.raftLines().isEmpty()));
+    }
+
+    /** Offsets order the committed changes, whatever the clocks say. The others go between them by their time, if it is known. */
+    private static List<Attempt> inOrder(List<Attempt> attempts) {
+        Predicate<Attempt> byTime = one -> one.timestamp().isPresent()
+            && Set.of(Outcome.LOST, Outcome.ABORTED).contains(one.fate().outcome());
+        Deque<Attempt> failed = attempts.stream().filter(byTime).sorted(Comparator.comparingLong(Attempt::latest))
+            .collect(Collectors.toCollection(ArrayDeque::new));
+        List<Attempt> ordered = new ArrayList<>();
+        for (Attempt next : attempts.stream().filter(byTime.negate()).sorted(Comparator.comparingLong(Attempt::place)
+            .thenComparing(one -> one.fate().outcome() == Outcome.ABORTED)).toList()) {
+            while (!failed.isEmpty() && (next.timestamp().isPresent() ? failed.peek().latest() < next.latest()
+                : failed.peek().place() < next.place())) {
+                ordered.add(failed.poll());
+            }
+            ordered.add(next);
+        }
+        ordered.addAll(failed);
+        return ordered;
+    }
+
+    private static List<Reconfiguration> listed(List<Attempt> attempts) {
+        List<Reconfiguration> list = new ArrayList<>();
+        Map<Integer, Voter> removed = new HashMap<>();
+        Optional<Attempt> last = Optional.empty();
+        for (Attempt attempt : attempts) {
+            Effect effect = attempt.effect();
+            boolean toldByText = attempt.source() == Source.CHECKPOINT && last.filter(text -> text.source() == Source.TEXT_LOG
+                && text.effect().after().equals(effect.after())).isPresent();
+            boolean newDisk = effect.kind() == Kind.ADD
+                && effect.voter().filter(voter -> !removed.getOrDefault(voter.id(), voter).sameVoter(voter)).isPresent();
+            if (!toldByText) {
+                list.add(attempt.listed(newDisk ? new Effect(Kind.NEW_DISK, effect.voter(), effect.before(), effect.after())
+                    : effect));
+            }
+            if (attempt.fate().outcome() == Outcome.COMMITTED) {
+                last = Optional.of(attempt);
+                effect.after().forEach(removed::remove);
+            }
+            if (effect.kind() == Kind.REMOVE && attempt.fate().outcome() != Outcome.LOST) {
+                effect.voter().ifPresent(voter -> removed.put(voter.id(), voter));
+            }
+        }
+        return list;
+    }
+}

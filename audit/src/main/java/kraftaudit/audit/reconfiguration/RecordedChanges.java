@@ -1,0 +1,123 @@
+package kraftaudit.audit.reconfiguration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import kraftaudit.audit.English;
+import kraftaudit.audit.Locator;
+import kraftaudit.audit.answers.Leader;
+import kraftaudit.audit.answers.Reconfiguration.Kind;
+import kraftaudit.audit.answers.Reconfiguration.Source;
+import kraftaudit.audit.answers.Transition;
+import kraftaudit.audit.answers.Transitions;
+import kraftaudit.audit.reconfiguration.Attempt.Fate;
+import kraftaudit.audit.watermarks.Watermarks;
+import kraftaudit.audit.words.TimeWords;
+import kraftaudit.reader.event.Event;
+import kraftaudit.reader.event.RecordAt;
+import kraftaudit.reader.event.VoterKey;
+import kraftaudit.replay.Branch;
+import kraftaudit.replay.CaptureHistory;
+import kraftaudit.replay.Proof;
+import kraftaudit.replay.VoterSource;
+import kraftaudit.replay.copy.Cause;
+import kraftaudit.replay.copy.LogState;
+import kraftaudit.replay.traces.EmptiedVoters;
+import kraftaudit.replay.traces.StrayElection;
+
+/** The voter changes that the segments and checkpoints of one branch hold. */
+final class RecordedChanges {
+    private final CaptureHistory cluster;
+    private final Branch branch;
+    private final LoggedChanges logged;
+
+    /** @param logged can show the voters before a record, if the segments before it are gone */
+    RecordedChanges(CaptureHistory cluster, Branch branch, LoggedChanges logged) {
+        this.cluster = cluster;
+        this.branch = branch;
+        this.logged = logged;
+    }
+
+    List<Attempt> all() {
+        List<Attempt> attempts = new ArrayList<>(staticLists());
+        for (Transition transition : Transitions.of(cluster, branch)) {
+            if (transition.change() instanceof Transition.Voters voters) {
+                effect(transition.appended(), voters).ifPresent(effect -> attempts.add(attempt(transition, effect)));
+            }
+        }
+        return attempts;
+    }
+
+    /** The first voters of a cluster are no change, and neither are those of the oldest checkpoint. */
+    private Optional<Effect> effect(Cause record, Transition.Voters voters) {
+        if (voters.before().isPresent()) {
+            return voters.formatted() ? Optional.empty() : Effect.between(voters.before(), voters.after());
+        }
+        if (record.offset() < LoggedChanges.FIRST_BATCH_END) {
+            return Optional.empty();
+        }
+        if (voters.knownFirst()) {
+            // Kafka refuses the upgrade unless the recorded voters are the static ones.
+            List<Integer> ids = Effect.ids(voters.after());
+            boolean wasStatic = branch.state().kraftVersion().within(-1, record.offset()).stream()
+                .anyMatch(level -> level.known() && level.value().orElse(0) == 0);
+            return wasStatic ? Optional.of(new Effect(Kind.TO_DYNAMIC, Optional.empty(),
+                voters.fixed().isEmpty() ? ids : voters.fixed(), ids)) : Optional.empty();
+        }
+        return record.kind() == Cause.Kind.CHECKPOINT ? Optional.empty()
+            : Effect.between(logged.before(record.offset(), voters.after()), voters.after());
+    }
+
+    private Attempt attempt(Transition transition, Effect effect) {
+        Cause record = transition.appended();
+        if (record.kind() == Cause.Kind.CHECKPOINT) {
+            return new Attempt(record.offset(), record.timestamp(), OptionalLong.empty(), OptionalInt.empty(), effect,
+                Source.CHECKPOINT, Grounds.proven("the checkpoint " + record.place().file()
+                    + " has other voters than the log before it; no copy holds the records between them", List.of()));
+        }
+        return ofRecord(new RecordAt(record.place(), record.offset(), record.epoch(), record.timestamp()), effect,
+            "the record at " + Locator.offset(record.copy(), record.offset()).text(), transition.proofs());
+    }
+
+    /** A static list takes effect for the records of the first leader that has it. */
+    private List<Attempt> staticLists() {
+        List<Attempt> attempts = new ArrayList<>();
+        Watermarks watermarks = new Watermarks(cluster, branch);
+        List<Integer> before = List.of();
+        for (LogState.Sourced sourced : branch.state().events().of(Event.LeaderChange.class)) {
+            Event.LeaderChange election = (Event.LeaderChange) sourced.event();
+            RecordAt at = election.at();
+            List<Integer> after = election.voters().stream().map(VoterKey::id).sorted().distinct().toList();
+            if (!before.isEmpty() && !before.equals(after) && watermarks.evenIfLost(at.offset() + 1)
+                .filter(answer -> answer.span().source() == VoterSource.STATIC).isPresent()) {
+                attempts.add(ofRecord(at, new Effect(Kind.STATIC_LIST, Optional.empty(), before, after),
+                    "the election at " + Locator.offset(sourced.copy(), at.offset()).text(), branch.proofsOf(at.offset())));
+            }
+            before = at.offset() == 0 && StrayElection.mayBe(election, cluster.copies()) ? List.of() : after;
+        }
+        return attempts;
+    }
+
+    private Attempt ofRecord(RecordAt at, Effect effect, String record, List<Proof> proofs) {
+        Branch main = cluster.main().orElseThrow();
+        String where = record + (branch.isMain() ? "" : ", only on " + English.and(branch.holders()));
+        Fate fate = switch (cluster.status(at.offset(), at.epoch())) {
+            case PROVEN -> Grounds.proven(where, proofs);
+            case LOST -> Grounds.lost(where, Leader.after(cluster, main, at.epoch()).stream().mapToInt(Leader::id).findFirst(),
+                proofs);
+            case UNPROVEN -> main.excludes(at.offset(), at.epoch()) ? excluded(where, main) : Grounds.open(where);
+        };
+        return new Attempt(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(TimeWords::isTime).findFirst(),
+            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, fate);
+    }
+
+    private Fate excluded(String record, Branch main) {
+        List<Integer> emptied = branch.holders().stream().flatMap(name -> cluster.copy(name).stream())
+            .flatMap(holder -> EmptiedVoters.behind(holder, main.held(), main.state(), cluster.copies()).stream()).distinct()
+            .toList();
+        return emptied.isEmpty() ? Grounds.open(record) : Grounds.forgotten(record, emptied);
+    }
+}

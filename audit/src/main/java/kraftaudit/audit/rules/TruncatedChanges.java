@@ -1,0 +1,64 @@
+package kraftaudit.audit.rules;
+
+import java.util.List;
+import kraftaudit.audit.Severity;
+import kraftaudit.audit.Verdict;
+import kraftaudit.audit.Where;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.advice.Assessment;
+import kraftaudit.audit.advice.RootCause;
+import kraftaudit.audit.analysis.Analysis;
+import kraftaudit.audit.analysis.Urgency;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.answers.When;
+import kraftaudit.audit.reconfiguration.Reconfigurations;
+
+/** V10 for the lost changes that no copy holds any more. */
+final class TruncatedChanges {
+    private TruncatedChanges() {
+    }
+
+    static void report(Analysis analysis, Verdict verdict) {
+        if (analysis.textLogs().nodes().isEmpty()) {
+            return;
+        }
+        List<Reconfiguration> written = Reconfigurations.of(analysis).all().stream().filter(one -> one.offset().isPresent())
+            .toList();
+        for (int i = 0; i < written.size(); i++) {
+            Reconfiguration change = written.get(i);
+            if (change.source() != Reconfiguration.Source.TEXT_LOG) {
+                continue;
+            }
+            verdict.examined();
+            String subject = "the voter change at offset " + change.offset().getAsLong();
+            if (change.outcome() == Reconfiguration.Outcome.LOST) {
+                verdict.broken(Severity.NOTE, Where.nowhere().atOffset(change.offset().getAsLong()), subject, "",
+                    "was lost: " + change.summary() + "; " + change.evidence(),
+                    List.of(assess(change, written.subList(i + 1, written.size()))));
+            } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED) {
+                verdict.undecided("what became of " + subject + ", which only a text log shows");
+            }
+        }
+    }
+
+    /** Whoever changed the voters afterwards has seen what they were. */
+    private static Assessment assess(Reconfiguration change, List<Reconfiguration> later) {
+        boolean repeated = later.stream().anyMatch(next -> next.outcome() == Reconfiguration.Outcome.COMMITTED
+            && (change.voterId().isEmpty() ? next.after().equals(change.after())
+                : next.kind() == change.kind() && next.voterId().equals(change.voterId())));
+        // A voter asks for an update of its own entry until it has one.
+        boolean open = !change.before().equals(change.after())
+            && later.stream().allMatch(next -> next.before().equals(next.after()));
+        Assessment assessment = Assessment.of(open ? Urgency.LOST : Urgency.OVER, RootCause.own(TruncatedChanges.class, change),
+                "A voter change (" + change.summary() + ") was lost" + (repeated ? ", and later repeated with success."
+                    : ": " + change.reason() + "."))
+            .because("A leader wrote it" + When.text(" at ", change.timestamp().orElse(-1)) + " (metadata offset "
+                + change.offset().getAsLong() + "). No copied metadata log has it any more, but the text logs do; "
+                + "`kraft-audit voters --changes` names the lines.");
+        if (change.timestamp().isPresent()) {
+            assessment = assessment.at(change.timestamp().getAsLong());
+        }
+        return !open ? assessment : assessment.needs(Action.of(Action.Type.ADMINISTER,
+            "If you still want that voter change, repeat it with `kafka-metadata-quorum.sh`."));
+    }
+}

@@ -1,0 +1,51 @@
+package kraftaudit.audit.voters;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import kraftaudit.audit.answers.Reconfiguration;
+import kraftaudit.audit.quorum.QuorumTable;
+import kraftaudit.audit.report.Cells;
+import kraftaudit.audit.report.Documents;
+import kraftaudit.audit.report.Times;
+
+/** The list of voter changes in JSON. Its rows are also those of the CSV. */
+public record ChangesDocument(int schemaVersion, List<Row> changes, List<String> notes) {
+    public static final List<String> HEADER = List.of("cluster_id", "timestamp", "offset", "epoch", "change", "voter_id",
+        "directory_id", "voters_before", "voters_after", "outcome", "source", "evidence");
+
+    /** What is not known is null. */
+    public record Row(String clusterId, Optional<String> timestamp, OptionalLong offset, OptionalInt epoch,
+        Reconfiguration.Kind change, OptionalInt voterId, Optional<String> directoryId, Optional<List<Integer>> votersBefore,
+        Optional<List<Integer>> votersAfter, Reconfiguration.Outcome outcome, Reconfiguration.Source source, String evidence) {
+    }
+
+    public static ChangesDocument of(List<QuorumTable> tables) {
+        return new ChangesDocument(Documents.SCHEMA_VERSION,
+            tables.stream().flatMap(table -> table.changes().stream().map(one -> row(table.cluster().clusterId(), one))).toList(),
+            tables.stream().flatMap(table -> table.blindSpot().stream()).distinct().toList());
+    }
+
+    private static Row row(String clusterId, Reconfiguration change) {
+        return new Row(clusterId, Times.iso(change.timestamp()), change.offset(), change.epoch(), change.kind(), change.voterId(),
+            change.directoryId().map(Object::toString), known(change.before()), known(change.after()), change.outcome(),
+            change.source(), (change.reason().isEmpty() ? "" : change.reason() + "; ") + change.evidence());
+    }
+
+    private static Optional<List<Integer>> known(List<Integer> ids) {
+        return ids.isEmpty() ? Optional.empty() : Optional.of(ids);
+    }
+
+    /** @param raw whether text that a spreadsheet would take for a formula is left as it is */
+    public String csv(boolean raw) {
+        Cells cells = new Cells(raw, HEADER);
+        for (Row row : changes) {
+            cells.text(row.clusterId()).text(row.timestamp()).number(row.offset()).number(row.epoch()).text(row.change().name())
+                .number(row.voterId()).text(row.directoryId()).text(row.votersBefore().map(QuorumDocument::joined))
+                .text(row.votersAfter().map(QuorumDocument::joined)).text(row.outcome().name()).text(row.source().name())
+                .text(row.evidence()).end();
+        }
+        return cells.toString();
+    }
+}

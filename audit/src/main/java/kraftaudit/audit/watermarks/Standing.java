@@ -1,0 +1,24 @@
+package kraftaudit.audit.watermarks;
+
+/** The one word that people see for a row of voters or for a change of them. The glossary explains each. */
+public enum Standing {
+    COMMITTED("committed"),
+    UNDECIDED("undecided"),
+    LOST("LOST"),
+    ABORTED("aborted"),
+    SPLIT("SPLIT"),
+    FAILS("FAILS"),
+    AS_FORMATTED("as formatted"),
+    BY_THE_SETTINGS("by the settings"),
+    NOT_EXAMINED("not examined");
+
+    private final String word;
+
+    Standing(String word) {
+        this.word = word;
+    }
+
+    public String word() {
+        return word;
+    }
+}

@@ -1,0 +1,69 @@
+package kraftaudit.replay.lives;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kraftaudit.reader.text.Stamp;
+import kraftaudit.replay.cluster.LogLine;
+import kraftaudit.replay.cluster.LogTime;
+import kraftaudit.replay.cluster.NodeLog;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** The lines of one run that have a {@link RaftMessage}. Their order matters, so they are not folded like other events. */
+final class RaftLines {
+    /** Kafka begins a new server.log every hour, so a longer silence between two files can hide a whole one. */
+    private static final long MISSING_FILE_MS = Duration.ofHours(1).toMillis();
+
+    private final List<Seen> seen = new ArrayList<>();
+    private final BitSet doubted = new BitSet(0);
+
+    private record Seen(Stamp stamp, long line, RaftMessage message) {
+    }
+
+    /** Returns what marks the line as one that a client could have forged. */
+    Runnable add(Stamp stamp, long line, RaftMessage message) {
+        int index = seen.size();
+        seen.add(new Seen(stamp, line, message));
+        return () -> doubted.set(index);
+    }
+
+    /** The lines of one node in their order, each once, and with a mark wherever some may be missing. */
+    static List<NodeLog.RaftLine> of(List<Run> runs, NodeClock clock, Comparator<Mark> order) {
+        List<NodeLog.RaftLine> lines = new ArrayList<>(gaps(runs, clock));
+        for (Run run : runs) {
+            for (int i = 0; i < run.raft.seen.size(); i++) {
+                Seen one = run.raft.seen.get(i);
+                lines.add(new NodeLog.RaftLine(clock.time(run, one.stamp()), new LogLine(run.line.file(), one.line()),
+                    one.message(), run.raft.doubted.get(i)));
+            }
+        }
+        lines.sort(Comparator.comparing(line -> new Mark.Edge(line.time(), line.line()), order));
+        // The console output repeats server.log.
+        Map<List<Object>, String> firstFile = new HashMap<>();
+        lines.forEach(line -> firstFile.putIfAbsent(List.of(line.time().millis(), line.message()), line.line().file()));
+        lines.removeIf(line -> !line.line().file().equals(firstFile.get(List.of(line.time().millis(), line.message()))));
+        return lines;
+    }
+
+    private static List<NodeLog.RaftLine> gaps(List<Run> runs, NodeClock clock) {
+        Set<String> families = runs.stream().filter(run -> !run.raft.seen.isEmpty()).map(Owners::family)
+            .collect(Collectors.toSet());
+        List<NodeLog.RaftLine> gaps = new ArrayList<>();
+        long covered = Long.MIN_VALUE;
+        for (Run run : runs.stream().filter(any -> families.contains(Owners.family(any)))
+            .sorted(Comparator.comparing(any -> clock.time(any, any.first))).toList()) {
+            LogTime first = clock.time(run, run.first);
+            if (first.millis() - MISSING_FILE_MS > covered) {
+                gaps.add(new NodeLog.RaftLine(first, run.line, RaftMessage.Break.GAP, false));
+            }
+            covered = Math.max(covered, clock.time(run, run.last).millis());
+        }
+        return gaps;
+    }
+}

@@ -1,0 +1,108 @@
+package kraftaudit.replay.lives;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kraftaudit.reader.event.Endpoint;
+import kraftaudit.reader.event.VersionRange;
+import kraftaudit.reader.event.Voter;
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.copy.VoterSet;
+import kraftaudit.replay.traces.RaftMessage;
+
+/** Parses the lines of Kafka's Raft client that {@link RaftMessage} describes. They are the same from Kafka 3.9 to 4.4. */
+final class RaftMessages {
+    private static final String NUMBER = "([0-9]{1,18})";
+    private static final String INT = "([0-9]{1,10})";
+    private static final String KEY = "ReplicaKey\\(id=" + INT + ", directoryId=(?:Optional\\[)?([\\w-]{22})\\]?\\)";
+    private static final Pattern VOTERS = Pattern.compile("Latest set of voters is VoterSet\\(voters=\\{(.+)\\}\\) at offset "
+        + NUMBER);
+    private static final Pattern VOTER = Pattern.compile("\\G[0-9]+=VoterNode\\(voterKey=" + KEY
+        + ", listeners=Endpoints\\(endpoints=\\{([^}]*)\\}\\), supportedKRaftVersion=\\w+\\[min_version:" + INT + ", max_version:"
+        + INT + "\\]\\)(?:, )?");
+    private static final Pattern ENDPOINT =
+        Pattern.compile("ListenerName\\(([\\w.-]{1,255})\\)=([^/, ]{0,255})(?:/[^, ]{0,64})?:([0-9]{1,5})(?:,|$)");
+    private static final Pattern CHECKPOINT = Pattern.compile("Loading snapshot \\(OffsetAndEpoch.offset=" + NUMBER);
+    private static final Pattern TRUNCATED = Pattern.compile("Truncated to offset " + NUMBER + " from Fetch response");
+    private static final Pattern HIGH_WATERMARK = Pattern.compile("High watermark set to [\\w\\[]+\\(offset=" + NUMBER
+        + ",.{0,200}? for the first time for epoch " + INT);
+    private static final Pattern NEW_CHECKPOINT =
+        Pattern.compile("Creating new KRaft snapshot file snapshot 00" + NUMBER + "-" + INT + " ");
+    private static final Pattern ENTERED = Pattern.compile("Completed transition to (Leader|FollowerState)\\(.*? epoch=" + INT);
+    private static final Pattern ABORTED = Pattern.compile("Aborting add voter operation for " + KEY + ".*? since (\\w+)");
+    private static final Pattern WENT_BACK =
+        Pattern.compile("Detected non-monotonic update of fetch offset from nodeId (?:ReplicaKey\\(id=)?" + INT);
+    private static final Map<Pattern, Function<Matcher, RaftMessage>> PARSERS = Map.of(
+        Pattern.compile("Reading KRaft snapshot and log as part"), line -> RaftMessage.Break.START,
+        VOTERS, RaftMessages::voters,
+        CHECKPOINT, line -> new RaftMessage.LoadsCheckpoint(Long.parseLong(line.group(1))),
+        TRUNCATED, line -> new RaftMessage.Truncated(Long.parseLong(line.group(1))),
+        HIGH_WATERMARK, RaftMessages::committed,
+        NEW_CHECKPOINT, RaftMessages::committed,
+        ENTERED, line -> new RaftMessage.Entered(Integer.parseInt(line.group(2)), line.group(1).equals("Leader")),
+        ABORTED, RaftMessages::aborted,
+        WENT_BACK, line -> new RaftMessage.WentBack(Integer.parseInt(line.group(1))));
+
+    private RaftMessages() {
+    }
+
+    /** @param from where the text of the entry begins, after its context */
+    static Optional<RaftMessage> parse(String entry, int from) {
+        if (from == entry.length() || !entry.startsWith("[RaftManager ") && !entry.startsWith("[SnapshotGenerator ")) {
+            return Optional.empty();
+        }
+        for (Map.Entry<Pattern, Function<Matcher, RaftMessage>> parser : PARSERS.entrySet()) {
+            if (parser.getKey().pattern().charAt(0) != entry.charAt(from)) {
+                continue;
+            }
+            Matcher line = parser.getKey().matcher(entry).region(from, entry.length());
+            try {
+                if (line.lookingAt()) {
+                    return Optional.of(parser.getValue().apply(line));
+                }
+            } catch (NumberFormatException tooLarge) {
+                return Optional.of(RaftMessage.Break.GAP);
+            }
+        }
+        // A voters record may be missing, as where a collector has cut long lines. Only a zero checkpoint has offset -1.
+        boolean unread = entry.startsWith("Latest set of voters is ", from) && !entry.contains(" at offset -1");
+        return unread ? Optional.of(RaftMessage.Break.GAP) : Optional.empty();
+    }
+
+    private static RaftMessage voters(Matcher line) {
+        List<Voter> voters = new ArrayList<>();
+        Matcher voter = VOTER.matcher(line.group(1));
+        int end = 0;
+        while (voter.find()) {
+            List<Endpoint> endpoints = ENDPOINT.matcher(voter.group(3)).results()
+                .map(one -> new Endpoint(one.group(1), one.group(2), Integer.parseInt(one.group(3))))
+                .sorted(Comparator.comparing(Endpoint::name)).toList();
+            voters.add(new Voter(Integer.parseInt(voter.group(1)), directory(voter.group(2)), endpoints,
+                new VersionRange(Integer.parseInt(voter.group(4)), Integer.parseInt(voter.group(5)))));
+            end = voter.end();
+        }
+        return end < line.group(1).length() ? RaftMessage.Break.GAP
+            : new RaftMessage.Voters(new VoterSet(voters), Long.parseLong(line.group(2)));
+    }
+
+    private static RaftMessage committed(Matcher line) {
+        return new RaftMessage.Committed(Long.parseLong(line.group(1)), Integer.parseInt(line.group(2)));
+    }
+
+    private static RaftMessage aborted(Matcher line) {
+        return new RaftMessage.Aborted(Integer.parseInt(line.group(1)), directory(line.group(2)), switch (line.group(3)) {
+            case "API_VERSIONS" -> RaftMessage.Aborted.Reason.NO_ANSWER;
+            case "it" -> RaftMessage.Aborted.Reason.BEHIND;
+            default -> RaftMessage.Aborted.Reason.UNSUPPORTED;
+        });
+    }
+
+    private static DirectoryId directory(String text) {
+        return DirectoryId.parse(text).orElse(DirectoryId.ZERO);
+    }
+}

@@ -1,0 +1,44 @@
+package kraftaudit.replay.traces;
+
+import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.copy.VoterSet;
+
+/** What a line of a text log says about a node's metadata log and its voters. */
+public sealed interface RaftMessage {
+    /** The node has read a voters record, in its log or in a checkpoint. The line has no epoch, and shows no commit. */
+    record Voters(VoterSet voters, long offset) implements RaftMessage {
+    }
+
+    /** It reads a checkpoint, whose voters it logs with the last offset that the checkpoint covers. */
+    record LoadsCheckpoint(long endOffset) implements RaftMessage {
+    }
+
+    /** It has dropped the records from an offset on, because its leader has others. */
+    record Truncated(long endOffset) implements RaftMessage {
+    }
+
+    /** It has seen its log committed up to an offset, in an epoch. */
+    record Committed(long endOffset, int epoch) implements RaftMessage {
+    }
+
+    /** It has begun to lead or to follow. */
+    record Entered(int epoch, boolean leads) implements RaftMessage {
+    }
+
+    /** As the leader, it has given up adding a voter before it wrote anything. */
+    record Aborted(int voter, DirectoryId directoryId, Reason reason) implements RaftMessage {
+        public enum Reason { NO_ANSWER, BEHIND, UNSUPPORTED }
+    }
+
+    /** As the leader, it has seen a node come back with a shorter log. */
+    record WentBack(int node) implements RaftMessage {
+    }
+
+    /** What the node held before is no longer known from here on. */
+    enum Break implements RaftMessage {
+        /** A process starts, and reads its log again. */
+        START,
+        /** The text logs begin, or go on after a time that they lack. */
+        GAP
+    }
+}
