@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
@@ -116,6 +117,12 @@ class VoterHistories {
         } finally {
             stop(nodes.keySet());
             splitLog();
+        }
+        // Kafka would remove these a minute after it renamed them.
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(any -> any.toString().endsWith(".deleted")).toList()) {
+                Files.delete(file);
+            }
         }
         Files.write(folder.resolve("seen.txt"), seen);
     }

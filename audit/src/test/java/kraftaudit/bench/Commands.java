@@ -44,6 +44,7 @@ public final class Commands {
             case "targets" -> commands.targets(System.getenv("BASELINE"));
             case "audit" -> commands.audit();
             case "week" -> commands.week();
+            case "voters" -> commands.voters();
             case "week-logs" -> commands.weekWithLogs();
             case "quarter" -> commands.print(DailyCaptures.group(commands.launcher, Path.of(args[2])), DailyCaptures.UNIT);
             case "access" -> commands.print(ManyAcls.group(commands.launcher, Path.of(args[2])), ManyAcls.UNIT);
@@ -144,6 +145,34 @@ public final class Commands {
         // The first is what the scenario combined-node of the harness wrote.
         repeated("light", Path.of("audit/src/test/resources/kraftaudit/bench/combined-node/00000000000000000000.log"));
         repeated("busy", Path.of("samples/snapshots/node1/__cluster_metadata-0/00000000000000000000.log"));
+    }
+
+    /** The main question beside the hash of a week, beside the audit with text logs, and for more and more voter changes. */
+    private void voters() throws IOException, InterruptedException {
+        for (String size : List.of("usual", "large")) {
+            String week = captures.week(size).toString();
+            String heap = size.equals("usual") ? "-Xmx256m" : "-Xmx1g";
+            Map<String, List<String>> group = new LinkedHashMap<>();
+            for (String command : List.of("voters", "describe")) {
+                group.put(command + ", " + size + " week, " + heap,
+                    List.of("env", "JDK_JAVA_OPTIONS=" + heap, launcher, command, week));
+            }
+            group.put("sha256sum", List.of("find", week, "-type", "f", "-exec", "sha256sum", "{}", "+"));
+            print(group, "sha256sum");
+        }
+        Path week = captures.week("usual");
+        Map<String, List<String>> withLogs = new LinkedHashMap<>();
+        for (String command : List.of("voters", "describe", "audit")) {
+            withLogs.put(command + " with text logs",
+                List.of("env", "JDK_JAVA_OPTIONS=-Xmx1g", launcher, command, week.toString(), WeekLogs.of(week).toString()));
+        }
+        print(withLogs, "audit with text logs");
+        Map<String, List<String>> growing = new LinkedHashMap<>();
+        for (int megabytes : List.of(4, 16)) {
+            growing.put("voters, " + 3 * megabytes + ",000 changes",
+                List.of(launcher, "voters", captures.log(Shape.VOTER_CHANGES, megabytes, 16).toString()));
+        }
+        print(growing, "voters, 12,000 changes");
     }
 
     /** The usual week with the text logs of its nodes, beside the hash of all these files. */

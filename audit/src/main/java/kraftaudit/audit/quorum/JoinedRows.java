@@ -15,7 +15,8 @@ final class JoinedRows {
 
     /** A row begins wherever one of its words or the metadata.version changes. */
     static List<QuorumRow> byLevel(List<QuorumRow> rows) {
-        return joined(rows, (one, next) -> one.standing() == next.standing() && facts(one).level().equals(facts(next).level()));
+        return joined(rows, (one, next) -> one.standing() == next.standing() && facts(one).level().equals(facts(next).level())
+            && facts(one).voters().below() == facts(next).voters().below());
     }
 
     /**

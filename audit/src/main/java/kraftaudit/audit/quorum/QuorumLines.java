@@ -21,6 +21,7 @@ import kraftaudit.audit.quorum.rows.QuorumRow.Facts;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.audit.watermarks.VoterAnswer;
 import kraftaudit.replay.Branch;
+import kraftaudit.replay.Status;
 
 /** Turns a table into lines: each row with what changed in it, the other changes in their place, then the other branches. */
 public final class QuorumLines {
@@ -98,7 +99,11 @@ public final class QuorumLines {
         if (standing == Standing.FAILS) {
             outcome += " " + English.list(Stream.of(Family.E, Family.V).flatMap(one -> row.brokenRules(one).stream()).toList());
         } else if (standing != row.standing()) {
-            outcome += " at that time";
+            outcome += " then";
+        }
+        boolean unproven = atBound(first, facts.voters().branch()).orElseThrow().voters().below() != Status.PROVEN;
+        if (unproven && (standing == Standing.FAILS || standing == Standing.SPLIT)) {
+            outcome += ", if reached";
         }
         return new QuorumLine(row.from(), Optional.of(row), cause, QuorumWords.voters(facts.voters().span()),
             String.join("; ", news(row, cause)), standing, outcome, facts.levelName(), QuorumWords.check(row));

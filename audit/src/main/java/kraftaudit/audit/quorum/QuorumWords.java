@@ -102,7 +102,7 @@ public final class QuorumWords {
         String proof = proof(latest);
         if (then.isOpen()) {
             proof = "if their record was committed by then";
-        } else if (!then.onTrack() && !latest.assumed()) {
+        } else if (!then.onTrack() && !latest.assumed() && !latest.disputed()) {
             proof = "unless another leader had taken over by then";
         } else if (latest.span().source() != VoterSource.STATIC) {
             proof = then.earliest().map(QuorumWords::proof).orElse(proof);

@@ -67,9 +67,9 @@ public final class Rules {
             .toList(), capture).clusters();
     }
 
-    /** Only a violation strains a proof. The rules about the health of the quorum find none, and need the cluster's state. */
+    /** Only a violation strains a proof. The rules that are left out never find one, and would replay every partition. */
     private static boolean mayStrain(Rule rule) {
-        return Strain.mayCome(rule.id()) && !Set.of("E09", "E10", "E11", "E13").contains(rule.id());
+        return Strain.mayCome(rule.id()) && !Set.of("E09", "E10", "E11", "E13", "F14").contains(rule.id());
     }
 
     /** The rule with an id, in upper or lower case. */

@@ -205,10 +205,7 @@ public final class Watermarks {
         return beginsLost() || branch.isMain() ? branch.spans() : rows();
     }
 
-    /**
-     * The same for a list, in which a row ends where its status does. Of the lost records, only voters records have a row. A row
-     * of static voters has the status of the election that begins it.
-     */
+    /** The same for a list, in which a row ends where its status does. Of the lost records, only voters records have a row. */
     private List<VoterSpan> rows() {
         List<VoterSpan> rows = new ArrayList<>();
         NavigableSet<Long> borders = borders();
@@ -219,22 +216,17 @@ public final class Watermarks {
             }
             int end = rows.size() - 1;
             boolean goesOn = end >= 0 && first > answer.span().from() && rows.get(end).to() == first - 1
-                && (answer.span().source() == VoterSource.STATIC || rows.get(end).status().equals(answer.status()));
+                && rows.get(end).status().equals(answer.status());
             long next = Objects.requireNonNullElse(borders.higher(first), end() + 1);
-            long from = goesOn ? rows.remove(end).from() : first;
-            rows.add(evenIfLost(from).orElseThrow().cut(from, next - 1));
+            rows.add(answer.cut(goesOn ? rows.remove(end).from() : first, next - 1));
         }
         return rows;
     }
 
     /** All rows, or that of one high watermark, if it can have been one. */
     public List<VoterSpan> rows(OptionalLong asked) {
-        if (asked.isEmpty()) {
-            return rows();
-        }
-        long highWatermark = asked.getAsLong();
-        return rows().stream().filter(row -> row.from() <= highWatermark && highWatermark <= row.to())
-            .flatMap(row -> at(highWatermark).map(answer -> answer.cut(row.from(), row.to())).stream()).toList();
+        return rows().stream().filter(row -> asked.stream().allMatch(highWatermark -> row.from() <= highWatermark
+            && highWatermark <= row.to() && at(highWatermark).isPresent())).toList();
     }
 
     /** A log cannot be committed beyond a lost record, even if nothing excludes the later ones themselves. */

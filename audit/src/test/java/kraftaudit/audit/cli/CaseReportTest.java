@@ -65,9 +65,9 @@ class CaseReportTest {
         String pageOne = pageOne(html);
         for (String part : List.of("Case Case 42", "Examiner Platform team", "Date 2026-12-31", "Result: something was lost",
             "Period 2026-11-29 20:06:40Z to 2026-11-29 20:07:53Z", "Nodes 1, 2, 3 since 2026-11-29 20:06:55Z",
-            "Cluster id check Not applicable", "Not examined partition folders", "47 to 53 1, 2, 3 added controller 3 proven",
-            "54 to 69 1, 2, 3 cannot be lost",
-            "2026-11-29 20:06:59Z adding controller 4 at offset 54", "kraft-audit verify",
+            "Cluster id check Not applicable", "Not examined partition folders",
+            "47 to 69 1, 2, 3 added controller 3 committed",
+            "2026-11-29 20:06:59Z adding controller 4 LOST", "kraft-audit verify",
             "signature Examined by Platform team")) {
             assertTrue(pageOne.contains(part), part + " in " + pageOne);
         }

@@ -87,8 +87,8 @@ class QuorumTableTest {
     @Test
     void aLostChangeStandsInItsPlace() throws Exception {
         assertFalse(table("lost-voter-change").stream().anyMatch(row -> row.get("committed_voters").contains("4")));
-        String text = Ran.run("voters", "--table", Samples.folder("lost-voter-change").toString()).flat();
-        assertTrue(text.contains("added controller 3 20:06:59Z LOST adding controller 4 at offset 54; controller 3 took"), text);
+        String text = Ran.run("voters", Samples.folder("lost-voter-change").toString()).flat();
+        assertTrue(text.contains("added controller 3 committed 20:06:59Z adding controller 4 LOST: controller 3 took"), text);
     }
 
     @Test

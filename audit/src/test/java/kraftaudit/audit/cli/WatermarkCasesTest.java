@@ -265,7 +265,7 @@ class WatermarkCasesTest {
 
     /** Controller 1 was elected at 07:48:29 and wrote until 07:48:44, and controller 3 was elected at 07:48:45. */
     @ParameterizedTest
-    @CsvSource({"07:48:20, 688", "07:48:40, 688 1149", "07:48:45, 689 1149"})
+    @CsvSource({"07:48:20, 688", "07:48:40, 688 1149", "07:48:45, 689"})
     void atATimeEachSideOfASplitHasItsOwnRow(String time, String ends) throws Exception {
         String sample = Samples.folder("split-quorum").toString();
         assertEquals(ends, Ran.run("voters", "--table", "--format=csv", "--at", time, sample).csv().stream()

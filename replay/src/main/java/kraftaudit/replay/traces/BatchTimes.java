@@ -1,9 +1,7 @@
 package kraftaudit.replay.traces;
 
 import java.io.IOException;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import kraftaudit.reader.batch.Batches;
 import kraftaudit.reader.batch.Region;
@@ -11,10 +9,15 @@ import kraftaudit.reader.batch.Run;
 import kraftaudit.reader.batch.Scan;
 import kraftaudit.replay.copy.CopyHistory;
 
-/** Reads when single records were written. Each file is opened once. */
+/** Reads when single records were written. Offsets that are asked for in their order take one pass. */
 public final class BatchTimes {
+    /** Beyond this many offsets, seeking is faster than walking on. */
+    private static final int NEAR = 2000;
+
     private final List<CopyHistory> copies;
-    private final Map<Scan, Batches> open = new IdentityHashMap<>();
+    private Batches batches;
+    /** The run in which {@link #batches} stands on a batch; null if there is none. */
+    private Run open;
 
     public BatchTimes(List<CopyHistory> copies) {
         this.copies = copies;
@@ -37,14 +40,16 @@ public final class BatchTimes {
 
     private OptionalLong read(Scan segment, Run run, long offset) {
         try {
-            if (!open.containsKey(segment)) {
-                open.put(segment, Batches.open(segment, offset, offset + 1));
+            if (run != open || offset < batches.baseOffset() || offset > batches.baseOffset() + NEAR) {
+                batches = Batches.open(segment, offset, run.endOffset());
+                open = batches.nextBatch() ? run : null;
             }
-            Batches batches = open.get(segment);
-            batches.seek(List.of(run), offset, offset + 1);
-            return batches.nextBatch() ? OptionalLong.of(batches.maxTimestamp()) : OptionalLong.empty();
+            while (open != null && batches.endOffset() <= offset) {
+                open = batches.nextBatch() ? run : null;
+            }
         } catch (IOException gone) {
-            return OptionalLong.empty();
+            open = null;
         }
+        return open == null ? OptionalLong.empty() : OptionalLong.of(batches.maxTimestamp());
     }
 }

@@ -45,6 +45,8 @@ public final class QuorumRows {
     private final LogClock clock;
     private final Optional<Steps<Integer>> levels;
     private final Steps<String> ids;
+    /** The findings that can fail a row. */
+    private final List<Finding> findings;
     private final int firstLevel;
     /** Whether only a guess says that a level requires the record. */
     private final boolean guessed;
@@ -58,6 +60,8 @@ public final class QuorumRows {
         clock = new LogClock(cluster, branch);
         levels = Optional.ofNullable(branch.state().features().get(LogState.METADATA_VERSION));
         ids = branch.state().clusterId();
+        findings = report.findings().stream()
+            .filter(finding -> finding.rule().family() != Family.V || failsTheTable(finding)).toList();
         firstLevel = report.analysis().profile().firstLevel();
         guessed = Profiles.isGuess(report.analysis().profile(), cluster);
         branch.state().events().of(Event.ClusterId.class, Event.FeatureLevel.class).stream().map(LogState.Sourced::event)
@@ -178,7 +182,7 @@ public final class QuorumRows {
         if (required.equals(Optional.of(false)) && !wasSupported(id)) {
             return ClusterIdCheck.PREMATURE;
         }
-        if (report.findings().stream().anyMatch(found -> found.ruleId().equals("M15") && found.severity() != Severity.NOTE)) {
+        if (findings.stream().anyMatch(found -> found.ruleId().equals("M15") && found.severity() != Severity.NOTE)) {
             return ClusterIdCheck.DIFFERS;
         }
         if (!UnnamedVoters.of(cluster).isEmpty()) {
@@ -197,6 +201,11 @@ public final class QuorumRows {
         long first = row.first().orElseThrow();
         if (row.facts().isEmpty()) {
             return row.place() == Place.GAP ? clock.timeAt(first - 2) : -1;
+        }
+        Optional<Cause> record = row.facts().get().voters().span().record()
+            .filter(cause -> cause.kind() == Cause.Kind.RECORD && cause.offset() == first - 1);
+        if (record.isPresent()) {
+            return record.get().timestamp();
         }
         if (isHeld(first - 1) || isHeld(first)) {
             return clock.timeAt(isHeld(first - 1) ? first - 1 : first);
@@ -219,7 +228,7 @@ public final class QuorumRows {
         }
         // M16 is a rule of the whole capture, so the report of a cluster need not have its finding.
         Stream<String> formatted = cluster.clusterIds().size() > 1 ? Stream.of("M16") : Stream.empty();
-        Stream<String> found = report.findings().stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId);
+        Stream<String> found = findings.stream().filter(finding -> isBrokenIn(row, finding)).map(Finding::ruleId);
         return Stream.concat(formatted, found).distinct().sorted().toList();
     }
 
