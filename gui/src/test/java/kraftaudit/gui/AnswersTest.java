@@ -71,9 +71,9 @@ class AnswersTest {
         assertEquals(List.of("high watermarks 0 to 25: not applicable", "high watermarks 26 to 122: passes"),
             spans("cluster id check"));
         opened.run(() -> opened.window().view().orElseThrow().model().go(27));
-        selects("26 to 27");
+        selects("26 to 122");
         TableView<?> table = table();
-        opened.run(() -> table.getSelectionModel().clearAndSelect(1));
+        opened.run(() -> table.getSelectionModel().clearAndSelect(0));
         assertEquals(3, opened.model().cursor().get());
     }
 

@@ -221,7 +221,7 @@ class VoterChangesTest {
     @Test
     void theClusterIdLineSaysWhetherTheNodesAgree() {
         assertTrue(Ran.run("voters", SAMPLE).flat().contains("all 4 nodes have the same id"));
-        assertTrue(Ran.run("voters", "src/test/packed/new-broker-other-id.tar.xz").flat().contains("have another id"));
+        assertTrue(Ran.run("voters", "src/test/packed/new-broker-other-id.tar.xz").flat().contains("node 2 has another id"));
     }
 
     @Test

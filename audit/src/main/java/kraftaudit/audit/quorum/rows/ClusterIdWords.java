@@ -64,12 +64,14 @@ public final class ClusterIdWords {
         if (named == 0) {
             return "no node shows its id";
         }
-        // A node that was formatted with another id never joins, and so counts as a cluster of its own.
-        List<Integer> strangers = analysis.neighbours().stream().flatMap(other -> directories(other.cluster()))
+        // A node that was formatted with another id never joins, and so can count as a cluster of its own.
+        Stream<CopyId> beside = analysis.neighbours().stream().flatMap(other -> directories(other.cluster()))
+            .filter(copy -> own.stream().noneMatch(ours -> ours.nodeId().equals(copy.nodeId())));
+        List<Integer> strangers = Stream.concat(own.stream(), beside)
             .filter(copy -> copy.clusterId().filter(id -> !analysis.cluster().clusterIds().contains(id)).isPresent())
             .flatMapToInt(copy -> copy.nodeId().stream()).distinct().sorted().boxed().toList();
         if (!strangers.isEmpty()) {
-            return "the files of " + Names.nodes("node", strangers) + " have another id";
+            return Names.nodes("node", strangers) + Names.verb(strangers.size(), "has", "have") + " another id";
         } else if (named == 1) {
             return "only one node's id was examined";
         } else if (named < all) {
