@@ -73,6 +73,9 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         // The repair gives its controllers their leader epochs itself.
         repair.blocked().forEach(id -> actions.removeIf(action -> action.effects().contains(new Step.RestoreEpochs(id))));
         actions.addAll(carryingOut.apply(repair, actions));
+        if (!recovering && actions.stream().anyMatch(action -> action.type() == Type.KEEP_DOWN)) {
+            actions.add(Action.keepDown(editedWhileDown(actions, cluster)));
+        }
         if (recovers(actions)) {
             actions.removeIf(action -> action.type() == Type.REFETCH_METADATA);
         }
@@ -107,6 +110,12 @@ public record Repairs(List<Action> actions, Repair repair, List<Integer> toConfi
         return Action.of(Type.CHECK, check + nodes.name(brokers) + Names.verb(brokers.size(), "has", "have") + " kept running. "
             + "A broker that has crashed can lose acknowledged messages when the quorum returns, even if it runs again. "
             + "Stop such a broker, and repeat the audit with --stopped=IDS.");
+    }
+
+    /** A step that keeps only some of them stopped would suggest that the others may start. */
+    private static List<Integer> editedWhileDown(List<Action> actions, ClusterAtEnd cluster) {
+        return actions.stream().filter(action -> action.type() == Type.REPAIR_FILES && !action.tasks().isEmpty())
+            .flatMap(action -> action.nodes().stream()).filter(cluster.down()::contains).toList();
     }
 
     private static boolean recovers(List<Action> actions) {

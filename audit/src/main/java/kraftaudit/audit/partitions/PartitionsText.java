@@ -186,7 +186,7 @@ public final class PartitionsText {
             case UNKNOWN_TOPIC -> "no topic has its id";
             case UNKNOWN_PARTITION -> "the topic has no such partition";
             case NOT_ASSIGNED -> "the broker is not among the replicas";
-            case EXPIRES -> "its time index makes retention take the last segment for old";
+            case EXPIRES -> "a time index makes retention take its segment for old";
             case FOLLOWS_WITHOUT_FOLDER -> "a new log is filled from the leader";
             case LEADS_WITHOUT_FOLDER -> "it will lead with a new, empty log";
             case NOT_IN_LOG_DIRS -> "its directory is not in log.dirs";

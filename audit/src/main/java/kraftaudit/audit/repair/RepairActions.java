@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,12 +21,15 @@ import kraftaudit.audit.words.Names;
 import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.FileReading;
 import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.RepairPlanner;
 import kraftaudit.replay.state.ConfigResource;
 import kraftaudit.replay.state.Entity;
 
 /** The actions that carry out a repair, or that hold the nodes and say what would lift the hold. */
 public final class RepairActions {
+    private static final Set<Type> NEEDED_BEFORE_START = Set.of(Type.STOP, Type.HOLD, Type.SAVE, Type.REPAIR_FILES);
     private static final String UNTIL_SAFE = "you have repeated the audit and it says that starting is safe. ";
 
     private final Analysis analysis;
@@ -50,6 +54,7 @@ public final class RepairActions {
         List<Action> others) {
         RepairActions made = new RepairActions(analysis, model, names);
         repair.hold().ifPresent(made::hold);
+        made.askAboutPower(repair, others);
         made.actions.addAll(ChoiceWords.of(repair.choices(), analysis.recovery().isPresent()));
         RepairSteps steps = new RepairSteps(model.cluster(), repair, new RepairTasks(analysis, model));
         made.actions.addAll(analysis.recovery().isPresent() ? steps.ofRecovery()
@@ -105,9 +110,10 @@ public final class RepairActions {
             case LOGS_UNKNOWN -> {
                 keepStopped(hold, UNTIL_SAFE + "If there was a crash, an incomplete replica could become leader.");
                 askForLogs(hold.nodes());
+                offerToGiveUp(hold.nodes());
             }
             case CONTROLLERS_RUN -> stopAndCopy(hold, "Stop Kafka. A later step plans a repair that will edit the metadata log. "
-                + "Running brokers will keep serving their partitions in the meantime.");
+                + serviceWithout(hold.nodes()));
             case NODES_WAIT -> stopAndCopy(hold, "Stop Kafka, which is waiting for a quorum. As soon as the quorum has a "
                 + "leader, a replica that lacks messages can be elected.");
             case NO_MAJORITY -> noMajority(hold, who);
@@ -117,6 +123,42 @@ public final class RepairActions {
                 recover("Recover the quorum. The recovery also repairs the partitions.");
             }
             default -> throw new IllegalArgumentException(hold.obstacle().name());
+        }
+    }
+
+    private String serviceWithout(List<Integer> stopped) {
+        List<Integer> serving = cluster.running().stream().filter(id -> cluster.nodes().get(id).unfenced()).toList();
+        List<Integer> left = serving.stream().filter(id -> !stopped.contains(id)).toList();
+        if (serving.isEmpty()) {
+            return "No broker is serving clients now.";
+        } else if (left.isEmpty()) {
+            return "No other broker is running, so this takes the whole cluster down until the repair is done.";
+        } else if (left.size() < serving.size()) {
+            return "This stops brokers too, so their partitions can be offline until the repair is done.";
+        }
+        return "Running brokers will keep serving their partitions in the meantime.";
+    }
+
+    /** A node that is gone must not keep a sound majority down for ever. */
+    private void offerToGiveUp(List<Integer> unknown) {
+        List<Integer> uncopied = unknown.stream().filter(id -> analysis.replicas().node(id).isEmpty()).toList();
+        if (!uncopied.isEmpty() && !cluster.withTraces().isEmpty()) {
+            actions.add(Action.of(Type.CHECK, "To give up " + names.apply(uncopied) + " instead, add a folder for each node to "
+                + "the copies, with its server.properties and an empty folder named like each of its log directories. The next "
+                + "plan then lifts the block; skip its steps for that node. Messages that only that node had are lost, and it "
+                + "must never start from its old disks."));
+        }
+    }
+
+    /** Replicas also end at different offsets if only the processes died, and then the operating system has kept every write. */
+    private void askAboutPower(Repair repair, List<Action> others) {
+        boolean onlyElects = !repair.batch().isEmpty() && analysis.recovery().isEmpty()
+            && others.stream().map(Action::type).noneMatch(NEEDED_BEFORE_START::contains);
+        boolean anyRestored = cluster.down().stream().anyMatch(id -> analysis.replicas().liveness(id) == Liveness.OLDER_DISK);
+        if (onlyElects && !anyRestored && RepairPlanner.isNeedlessAfterKill(cluster)) {
+            actions.add(Action.of(Type.CHECK, "Find out whether any broker's machine or storage lost power, crashed or was "
+                + "reset; the files do not show it. If only the Kafka processes died, as by `kill -9` or for lack of memory, no "
+                + "acknowledged message is at risk: skip the repair and start the nodes. If you are not sure, go on."));
         }
     }
 

@@ -82,6 +82,7 @@ final class CopySigns {
         signs.put(Sign.ALL_DISKS_CLOSED, node.disks().stream().filter(disk -> disk.servedBroker() || !disk.hasMetadataLog())
             .filter(disk -> !node.isOutsideLogDirs(disk)).allMatch(disk -> wasClosed(disk, copy, cluster, registration)));
         signs.put(Sign.NEW_DISKS, copy.blank() || hasOneNewDisk(copy, registration));
+        signs.put(Sign.MACHINE_STAYED_UP, registration.isPresent() && Uptime.coversProcess(node, registration.get()));
         signs.put(Sign.UNFORMATTED, copy.isUnformatted());
         signs.put(Sign.IN_LAST_EPOCH,
             history.map(own -> own.held().lastEpoch()).equals(cluster.main().map(main -> main.held().lastEpoch())));

@@ -81,7 +81,7 @@ final class PartitionModel {
         folder.ifPresent(found -> discardedAtStart(found, log, missed).ifPresent(leftovers::add));
         // A broker whose folder nobody has seen may have lost it since it stopped.
         boolean whole = folder.isPresent() && log.filter(known -> known.end() < known.highWatermark()).isEmpty();
-        return new ClusterAtEnd.Replica(broker, log, stoppedCleanly && whole, missed);
+        return new ClusterAtEnd.Replica(broker, log, (stoppedCleanly || replicas.wasOnlyKilled(broker)) && whole, missed);
     }
 
     /** Empty unless it is certain that the broker has no folder. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ import kraftaudit.replay.crash.Liveness;
 import kraftaudit.replay.crash.ReplicaLog;
 import kraftaudit.replay.health.Episode;
 import kraftaudit.replay.nodes.Absences;
+import kraftaudit.replay.nodes.NodeSigns;
 import kraftaudit.replay.nodes.NodeStates;
 import kraftaudit.replay.state.Action;
 import kraftaudit.replay.state.Change;
@@ -61,6 +63,7 @@ public final class Replicas {
     private final TextLogs textLogs;
     private final Supplier<Map<Integer, ServerSettings>> settings;
     private final boolean outdated;
+    private final Map<Integer, Boolean> onlyKilled = new ConcurrentHashMap<>();
     private final Map<Integer, FolderSorting> brokers = new HashMap<>();
     /** By the partition, or by name and topic id if the metadata has none. */
     private Map<Object, Outlook> outlooks;
@@ -102,6 +105,12 @@ public final class Replicas {
     /** Whether a broker can lack acknowledged messages of partitions in which the metadata has it in sync. */
     public boolean mayBeBehind(int broker) {
         return outdated || liveness(broker).mayHaveLostWrites();
+    }
+
+    /** Whether a broker's process died on a machine that stayed up, and none of its logs says otherwise. */
+    boolean wasOnlyKilled(int broker) {
+        return onlyKilled.computeIfAbsent(broker, id -> !outdated && liveness(id) == Liveness.STOPPED
+            && states().signs(id).filter(NodeSigns::keptItsWrites).isPresent());
     }
 
     /** The newest copy of each node. */

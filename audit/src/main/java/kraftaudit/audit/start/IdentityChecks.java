@@ -148,7 +148,9 @@ final class IdentityChecks {
             return;
         }
         boolean inImage = node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent();
-        if (inImage || formatsItself()) {
+        // An image's script gives up formatting as soon as it meets a directory that is formatted.
+        boolean allAreNew = disks.stream().allMatch(one -> one.meta().isEmpty());
+        if (inImage && allAreNew || formatsItself()) {
             found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label() + " is empty, and "
                 + (inImage ? "the container image" : "a broker with KIP-1262") + " will format it at the next start",
                 Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check the mount before you "

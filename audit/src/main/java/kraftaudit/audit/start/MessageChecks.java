@@ -58,6 +58,7 @@ final class MessageChecks {
         checks.hasSetAside();
         checks.skipsRecovery();
         checks.expires();
+        checks.keepsStaleIndexes();
         checks.promotes();
         checks.leavesOutsideLogDirs();
         checks.forgetsLogStart();
@@ -222,10 +223,29 @@ final class MessageChecks {
     private void expires() {
         List<Replica> expiring = rows.with(Why.EXPIRES);
         add("N05", expiring.stream().anyMatch(one -> one.discard().isPresent()) ? Effect.LOSES : Effect.ENDANGERS, expiring,
-            "retention would delete the last segment of " + BrokerRows.names(expiring) + " early, because its time index ends in "
+            "retention would delete a segment of " + BrokerRows.names(expiring) + " early, because its time index ends in "
                 + "zeros", DiskCommands.forEach(Type.REPAIR_FILES, node, expiring,
                 "Move the indexes away, so that Kafka builds them again",
                     (commands, one) -> commands.moveIndexesOut(one.folderName())).about(Purpose.Simple.STALE_INDEXES));
+    }
+
+    /** Moving the indexes makes Kafka recover just these logs, and leaves the broker's shutdown clean for the controller. */
+    private void keepsStaleIndexes() {
+        List<Replica> shortened = rows.where(one -> !node.changing() && one.isServed() && isShortAfterCleanShutdown(one));
+        add("N05", Effect.ENDANGERS, shortened, "it would fail to append to " + BrokerRows.names(shortened) + ", because the "
+            + "log has lost its end since a clean shutdown, and Kafka would keep the old indexes",
+            DiskCommands.forEach(Type.REPAIR_FILES, node, shortened, "Move the indexes away, so that Kafka builds them again",
+                (commands, one) -> commands.moveIndexesOut(one.folderName())).about(Purpose.Simple.STALE_INDEXES));
+    }
+
+    /** A clean shutdown notes the end of each log as its recovery point. */
+    private static boolean isShortAfterCleanShutdown(Replica replica) {
+        Disk disk = replica.disk().orElseThrow();
+        boolean hasOtherRepair = replica.why() == Why.EXPIRES || replica.why() == Why.TWICE;
+        if (!disk.isClosed() || !replica.log().exact() || hasOtherRepair) {
+            return false;
+        }
+        return replica.log().end() < disk.contents().offsets().recoveryPoint(replica.partition());
     }
 
     /** The move between two directories was not finished, and Kafka takes the new folder without comparing the two. */

@@ -170,10 +170,11 @@ report_failure() {
 all_verified() {
   [ ! -t 0 ] || no 'this step reads the receipts of all nodes: end the command with < verified.txt'
   said=$(tr -d '\r')
+  # Within $( ), bash 3.2 needs both parentheses of a pattern.
   missing=$(for name in "$@"; do
     last=$said
-    case $said in *"failed $name"*) last=$(echo "$said" | grep -F -e "failed $name" -e "verified $name" | tail -n 1) ;; esac
-    case $last in *"verified $name"*) ;; *) echo "${name%%-*}" ;; esac
+    case $said in (*"failed $name"*) last=$(echo "$said" | grep -F -e "failed $name" -e "verified $name" | tail -n 1) ;; esac
+    case $last in (*"verified $name"*) ;; (*) echo "${name%%-*}" ;; esac
   done | sed 's/node//' | sort -nu)
   [ -z "$missing" ] || no "do not start yet. The repair was not verified on these nodes: $(id_ranges $missing)"
   echo 'The repair is complete according to these receipts. They show the disks as they were then; this step has read no disk.'
@@ -216,6 +217,11 @@ describe() {
 # change_when_in_sync TOPIC TOPIC_ID OPTION SETTING changes a setting of a topic whose replicas are all in sync.
 change_when_in_sync() {
   describe "$1" "$2"
+  # Up to Kafka 4.2, deleting a setting that the topic does not have is an error. The synonyms also list the defaults.
+  if [ "$3" = --delete-config ]; then
+    own=$(kafka configs --command-config --describe --entity-type topics --entity-name="$1")
+    case $own in *"DYNAMIC_TOPIC_CONFIG:$4="*) ;; *) echo "$1: done before"; return ;; esac
+  fi
   echo "$now" | tr '\t' ' ' | awk '$3 == "Partition:" && split($8, all, ",") != split($10, isr, ",") { exit 1 }' ||
     no "not all replicas of $1 are in sync yet: try again later"
   run kafka configs --command-config --alter --entity-type topics --entity-name="$1" "$3" "$4"

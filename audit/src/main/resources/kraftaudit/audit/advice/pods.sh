@@ -8,8 +8,9 @@
 #     sh pods.sh [-n NAMESPACE] resume                   lets Strimzi's Topic Operator change the topics again
 #
 # kafka-0..59 stands for sixty pods. The work is done in a repair pod with the image, the user and the volumes of the Kafka pod.
-# Its manifest is pods/POD.json, which you can edit, for example if the image has no Java 17. The script reads these variables:
+# Its manifest is pods/POD.json, which you can edit. The script reads these variables:
 #
+#     IMAGE      another image for the repair pods, if Kafka's has no Java 17
 #     DATA       the log directories, with commas between them, if Kafka's container does not run
 #     OPERATOR   NAMESPACE/NAME of the deployment of an operator that is busy or down; it is scaled to 0 until the start
 #     FIX        the folder of the plan, if it is not called fix
@@ -54,11 +55,18 @@ OWNER='{{range .metadata.ownerReferences}}{{.kind}}/{{.name}}{{end}}'
 # The container that is called kafka, or else the first, of a pod or of the pods of a StatefulSet.
 CONTAINER='{{$spec := .spec}}{{with .spec.template}}{{$spec = .spec}}{{end}}
 {{- $c := index $spec.containers 0}}{{range $spec.containers}}{{if eq .name "kafka"}}{{$c = .}}{{end}}{{end}}'
-# Its mounts: VOLUME, CLAIM, PATH and SUBPATH, with tabs between them. $pod has to be set.
+# Its mounts: VOLUME, CLAIM, PATH, SUBPATH and SUBPATHEXPR, with tabs between them. $pod has to be set.
 MOUNTS=$CONTAINER'{{range $m := $c.volumeMounts}}{{$claim := ""}}
 {{- range $spec.volumes}}{{if eq .name $m.name}}{{with .persistentVolumeClaim}}{{$claim = .claimName}}{{end}}{{end}}{{end}}
 {{- range $.spec.volumeClaimTemplates}}{{if eq .metadata.name $m.name}}{{$claim = print $m.name "-" $pod}}{{end}}{{end}}
-{{- $m.name}}{{"\t"}}{{$claim}}{{"\t"}}{{$m.mountPath}}{{"\t"}}{{or $m.subPath ""}}
+{{- $m.name}}{{"\t"}}{{$claim}}{{"\t"}}{{$m.mountPath}}{{"\t"}}{{or $m.subPath ""}}{{"\t"}}{{or $m.subPathExpr ""}}
+{{end}}'
+
+# Its variables whose values are known without the container, as NAME=VALUE.
+VARIABLES=$CONTAINER'{{range $e := $c.env}}{{with $e.value}}{{$e.name}}={{.}}{{end}}{{with $e.valueFrom}}{{with .fieldRef}}
+{{- if eq .fieldPath "metadata.name"}}{{$e.name}}={{$pod}}{{end}}
+{{- if eq .fieldPath "metadata.namespace"}}{{$e.name}}={{$.metadata.namespace}}{{end}}
+{{- if eq .fieldPath "spec.nodeName"}}{{with $spec.nodeName}}{{$e.name}}={{.}}{{end}}{{end}}{{end}}{{end}}
 {{end}}'
 
 # Runs in Kafka's container, whose image may have no find. It gets the paths of all mounts. Only the settings of the running
@@ -97,7 +105,16 @@ note() {
   claims=$(data_claims "$1" "$mounts" "$seen")
   [ -n "${DATA:-}" ] || echo "$seen" | grep -q '/__cluster_metadata-0$' ||
     no "no volume of $1 has a metadata log, so stopping the pod may destroy it. Set DATA to log.dirs and metadata.log.dir"
+  [ -n "${IMAGE:-}" ] || must_have_java "$1"
   write_manifest "$1"
+}
+
+# A container that does not run cannot be asked, but stopping it costs no service either.
+must_have_java() {
+  [ -n "$seen" ] || { echo "The Java of $1 was not checked, because its container does not answer." >&2; return; }
+  said=$(k exec "$1" -c "$container" -- sh -c 'java -version 2>&1 || :') || no 'kubectl failed. Run this again'
+  release=$(echo "$said" | sed -n 's/.* version "\([0-9][0-9]*\).*/\1/p')
+  [ "${release:-0}" -ge 17 ] || no "the image of $1 has no Java 17. Set IMAGE to one that has. No pod was stopped yet"
 }
 
 # With OrderedReady, a StatefulSet creates no pod after one that is not ready. Their volumes are there, and laid out like the others.
@@ -118,6 +135,24 @@ describe() {
   object=$2 spec=$3
   mounts=$(field "$object" "{{\$pod := \"$1\"}}$MOUNTS")
   container=$(field "$object" "$CONTAINER"'{{$c.name}}')
+  [ -z "$(echo "$mounts" | cut -f 5)" ] || fill_in_sub_paths "$1"
+}
+
+# The repair pod has another name and none of the variables, so it gets each subPathExpr as a plain subPath.
+fill_in_sub_paths() {
+  variables=$(field "$object" "{{\$pod := \"$1\"}}$VARIABLES")
+  mounts=$(echo "$mounts" | KNOWN=$variables awk -F '\t' -v OFS='\t' '
+    BEGIN { count = split(ENVIRON["KNOWN"], lines, "\n") }
+    $2 != "" && $5 != "" {
+      for (i = count; i > 0; i--) {
+        name = "$(" substr(lines[i], 1, index(lines[i], "=") - 1) ")"
+        value = substr(lines[i], index(lines[i], "=") + 1)
+        while (!index(value, name) && (at = index($5, name))) $5 = substr($5, 1, at - 1) value substr($5, at + length(name))
+      }
+      if (index($5, "$")) exit 1
+      $4 = $5
+    }
+    { print }') || no "a subPathExpr of $1 has a variable whose value is not in its manifest, so its data cannot be mounted"
 }
 
 # json PATH DEFAULT
@@ -146,7 +181,7 @@ write_manifest() {
   "imagePullSecrets": $secrets,
   "tolerations": $tolerations,
   "nodeSelector": $selector,
-  "containers": [{"name": "repair", "image": "$image",
+  "containers": [{"name": "repair", "image": "${IMAGE:-$image}",
    "command": ["sh", "-c", "while :; do sleep 3600; done"],
    "securityContext": $security,
    "resources": $resources,
@@ -212,12 +247,15 @@ this again. No pod was stopped yet"
 
 # The Topic Operator runs on during a pause, and would take the repair's setting off the topics before their replicas are in sync.
 pause_topics() {
-  topics=$(get kafkatopics.kafka.strimzi.io -l "strimzi.io/cluster=$1" -o go-template='{{range .items}}{{$paused := ""}}
+  watched=$(get "kafka.kafka.strimzi.io/$1" -o jsonpath='{.spec.entityOperator.topicOperator.watchedNamespace}')
+  topics=$(get kafkatopics.kafka.strimzi.io ${watched:+--namespace "$watched"} -l "strimzi.io/cluster=$1" \
+    -o go-template='{{range .items}}{{$paused := ""}}
 {{- with .metadata.annotations}}{{$paused = index . "strimzi.io/pause-reconciliation"}}{{end}}
 {{- if ne (print $paused) "true"}}{{.metadata.name}}{{"\n"}}{{end}}{{end}}')
   [ -n "$topics" ] || return 0
+  echo "$watched" >topics-namespace
   echo "$topics" >>paused-topics
-  k annotate --overwrite kafkatopics.kafka.strimzi.io $topics strimzi.io/pause-reconciliation=true >/dev/null
+  k annotate --overwrite kafkatopics.kafka.strimzi.io $topics strimzi.io/pause-reconciliation=true ${watched:+--namespace "$watched"} >/dev/null
 }
 
 # A reconciliation that has begun does not notice a pause, and waits five minutes for each pod that is not ready.
@@ -326,7 +364,8 @@ start() {
 
 resume() {
   [ -s paused-topics ] || no 'this script has paused no topic from this folder'
-  k annotate kafkatopics.kafka.strimzi.io $(sort -u paused-topics) strimzi.io/pause-reconciliation-
+  watched=$(cat topics-namespace 2>/dev/null) || watched=
+  k annotate kafkatopics.kafka.strimzi.io $(sort -u paused-topics) strimzi.io/pause-reconciliation- ${watched:+--namespace "$watched"}
   mv paused-topics "paused-topics-$(date -u +%Y%m%dT%H%M%S)"
 }
 
@@ -342,5 +381,5 @@ case " $*" in *' -'*) command= ;; esac
 case $command:${pods:+pods} in
   stop:pods | collect:pods | start: | resume:) "$command" ;;
   run:pods) run "$step" ;;
-  *) sed -n '2,17s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
+  *) sed -n '2,18s/^# \{0,1\}//p' "$0" >&2; exit 2 ;;
 esac

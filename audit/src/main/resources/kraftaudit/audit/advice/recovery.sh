@@ -206,7 +206,7 @@ set_log_aside() {
 format_if_empty() {
   [ ! -e "$DATA/meta.properties" ] || return 0
   must_be_new_directory
-  run "$(kafka_script storage)" format --cluster-id="$cluster" --ignore-formatted --config "$CONFIG" "$@"
+  run env JMX_PORT= "$(kafka_script storage)" format --cluster-id="$cluster" --ignore-formatted --config "$CONFIG" "$@"
   [ -z "$DRY_RUN" ] || { echo "would then start node $node"; exit 0; }
   replace_log ''
   touch "$keep/identity"
@@ -273,7 +273,7 @@ add_controller() {
   { cat "$CONFIG"; echo; cat "${CLIENT:-/dev/null}"; } >>"$both"
   tool=$(kafka_script metadata-quorum)
   tries=0
-  until answer=$("$tool" --command-config "$both" "$1" add-controller 2>&1); do
+  until answer=$(JMX_PORT= "$tool" --command-config "$both" "$1" add-controller 2>&1); do
     case $answer in *DuplicateVoterException*) break ;; esac
     tries=$((tries + 1))
     [ "$tries" -lt 20 ] || no "$answer"

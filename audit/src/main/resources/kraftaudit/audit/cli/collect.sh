@@ -108,6 +108,16 @@ space() {
     df -Pi "$1" 2>/dev/null | { read -r head && read -r device all used free rest && echo " inodes $all $free"; }
 }
 
+# up_since: when the first process of this machine or container began, in seconds since 1970. Linux counts 100 ticks a second.
+up_since() {
+    [ -r /proc/stat ] && [ -r /proc/1/stat ] && read -r first </proc/1/stat || return 0
+    set -- ${first##*\) }
+    [ $# -ge 20 ] || return 0
+    while read -r key seconds rest; do
+        [ "$key" != btime ] || echo " up-since $((seconds + ${20} / 100))"
+    done </proc/stat
+}
+
 # account LOG_DIRECTORY: the user and groups of the process that holds the lock
 account() {
     set -- $(lock "$1")
@@ -154,6 +164,7 @@ files() {
 surroundings() {
     space "$1"
     account "$1"
+    up_since
     files "$1" ' top '
     [ ! -d "$1/__cluster_metadata-0" ] || files "$1/__cluster_metadata-0" ' log '
     served_broker "$1" || for folder in "$1"/* "$1"/.[!.]*; do

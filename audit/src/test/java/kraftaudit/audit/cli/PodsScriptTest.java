@@ -63,6 +63,31 @@ class PodsScriptTest {
     }
 
     @Test
+    void anOldJavaIsFoundBeforeAnyPodIsStopped() throws Exception {
+        refuses("JAVA=11.0.21", "k-0", "has no Java 17");
+        assertEquals(0, stop("JAVA=11.0.21 IMAGE=newer", "sh", "k-0").code());
+        assertEquals("newer", inManifest("image"));
+    }
+
+    @Test
+    void theRepairPodMountsTheFolderThatAnExpressionNames() throws Exception {
+        refuses("EXPRESSION='$(SECRET)'", "k-0", "subPathExpr");
+        assertEquals(0, stop("EXPRESSION='$(PLACE)/logs'", "sh", "k-0").code());
+        assertEquals("kafka/k-0/logs", inManifest("subPath"));
+    }
+
+    private String inManifest(String field) throws Exception {
+        return new ObjectMapper().readTree(folder.resolve("pods/k-0.json").toFile()).findValue(field).asText();
+    }
+
+    @Test
+    void topicsArePausedAndResumedInTheNamespaceThatTheOperatorWatches() throws Exception {
+        assertEquals(0, stop("SET=StrimziPodSet/k WATCHED=apps", "sh", "k-0").code());
+        assertEquals(0, Shell.run("sh", folder, Map.of(), "PATH=$PWD/bin:$PATH sh pods.sh resume").code());
+        assertEquals(3, calls().stream().filter(call -> call.matches(".*kafkatopics.*--namespace apps.*")).count());
+    }
+
+    @Test
     void aSetIsOnlyStoppedWholeAndWithItsVolumes() throws Exception {
         refuses("WHEN_SCALED=Delete", "k-0", "deletes its volumes");
         refuses("PODS='k-0 k-1'", "k-0", "Name these pods too");

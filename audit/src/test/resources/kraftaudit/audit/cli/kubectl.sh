@@ -4,12 +4,15 @@
 printf '%s\n' "${*//$'\n'/ }" >>calls
 [ "$(wc -l <calls)" -ne "${FAIL:-0}" ] || { echo 'Error from server: request timed out' >&2; exit 1; }
 case "$*" in
+  exec*'java -version'*) echo "openjdk version \"${JAVA:-17.0.9}\" 2023-10-17" ;;
   exec*) set -- "${@//\/proc\//$PWD/proc/}"; exec sh -c "${*: -1}" ;;
   *'-o name pod/'*) pod=${*: -1}; [ -e deleted ] || [[ " $PODS " != *" ${pod#pod/} "* ]] || echo "$pod" ;;
   *'-o name persistentvolumeclaim/'*) [[ ${*: -1} != *-k-[0-2] ]] || echo "${*: -1}" ;;
   *'-o name'*) echo "${*: -1}" ;;
   *volumeMounts*) [[ $* =~ pod\ :=\ \"([^\"]*) ]]
-    printf 'data\tdata-%s\t%s/claim\t\nscratch\t\t%s/scratch\t\n' "${BASH_REMATCH[1]}" "$PWD" "$PWD" ;;
+    printf 'data\tdata-%s\t%s/claim\t\t%s\nscratch\t\t%s/scratch\t\n' "${BASH_REMATCH[1]}" "$PWD" "${EXPRESSION:-}" "$PWD" ;;
+  *'$c.env'*) printf '%s\n' POD=k-0 '' 'PLACE=kafka/$(POD)' ;;
+  *watchedNamespace*) echo "${WATCHED:-}" ;;
   *'$c.name'* | *'$c.image'* | *'.metadata.labels'*) echo kafka ;;
   *whenScaled*) echo "${WHEN_SCALED:-Retain}" ;;
   *spec.replicas*) echo 3 ;;

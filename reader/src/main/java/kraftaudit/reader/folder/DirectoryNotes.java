@@ -2,6 +2,7 @@ package kraftaudit.reader.folder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +22,11 @@ import kraftaudit.reader.capture.FileNames;
  * @param emptyFolders paths on the node of empty folders that may be log directories
  * @param missing      paths that the settings name as log directories, and that did not exist where the script ran
  * @param unformatted  paths on the node of folders that may be log directories, and that have something but no meta.properties
+ * @param upSince      when the machine or container began in which the script ran
  */
 public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, List<Long> account, ListedFolder top,
-    ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing, List<String> unformatted) {
+    ListedFolder log, List<String> folders, List<String> emptyFolders, List<String> missing, List<String> unformatted,
+    Optional<Instant> upSince) {
     private static final int LONGEST = 4 << 20;
 
     /** A line that is malformed is left out, since {@code df} and {@code ls} differ between systems. */
@@ -41,7 +44,8 @@ public record DirectoryNotes(List<Long> space, String mount, List<Long> inodes, 
             space.map(words -> words[3]).orElse(""), numbers(lines, "inodes"), numbers(lines, "user"),
             folder("", values(lines, "top")), folder(FileNames.METADATA_FOLDER, values(lines, "log")),
             values(lines, "folder").toList(), values(lines, "empty").distinct().toList(),
-            values(lines, "missing").distinct().toList(), values(lines, "unformatted").distinct().toList());
+            values(lines, "missing").distinct().toList(), values(lines, "unformatted").distinct().toList(),
+            numbers(lines, "up-since").stream().findFirst().map(Instant::ofEpochSecond));
     }
 
     private static Stream<String> values(List<String> lines, String word) {

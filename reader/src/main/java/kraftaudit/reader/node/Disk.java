@@ -16,6 +16,8 @@ import kraftaudit.reader.capture.FileKind;
 import kraftaudit.reader.folder.ListedFolder;
 import kraftaudit.reader.folder.PartitionListing;
 import kraftaudit.reader.folder.RecoveredLog;
+import kraftaudit.reader.folder.SegmentHeaders;
+import kraftaudit.reader.folder.TimeEntry;
 import kraftaudit.reader.identity.CopyNotes;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.reader.identity.FileReading;
@@ -122,7 +124,7 @@ public final class Disk {
     public synchronized boolean isClosed() {
         if (closed == null) {
             closed = stoppedInOrder()
-                && contents().folders().stream().noneMatch(folder -> isTorn(folder) || folder.has(Flaw.Type.UNTRIMMED_INDEX));
+                && contents().folders().stream().noneMatch(folder -> isTorn(folder) || hasOpenIndex(folder));
         }
         return closed;
     }
@@ -141,6 +143,15 @@ public final class Disk {
         List<PartitionFolder> verified = foldersAfterCrash();
         return mayHaveCrashed ? verified : IntStream.range(0, found.size())
             .mapToObj(i -> isTorn(found.get(i)) ? found.get(i) : verified.get(i)).toList();
+    }
+
+    /** A clean shutdown trims the last index. That of an earlier segment says nothing about the shutdown. */
+    private static boolean hasOpenIndex(PartitionFolder folder) {
+        if (!folder.has(Flaw.Type.UNTRIMMED_INDEX) || folder.tail().isEmpty()) {
+            return false;
+        }
+        String last = SegmentHeaders.name(folder.tail().get().base(), TimeEntry.ENDING);
+        return folder.flaws().contains(new Flaw(Flaw.Type.UNTRIMMED_INDEX, last, 0));
     }
 
     private static boolean isTorn(PartitionFolder folder) {

@@ -9,13 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftaudit.reader.capture.ByteOrderMark;
@@ -49,6 +52,9 @@ final class FolderReading {
     private long end;
     private boolean exact;
     private int lastEpoch = -1;
+    private boolean stoppedInOrder;
+    /** Whether the time index of the segment with a base offset ends in zeros. */
+    private LongPredicate isPadded = base -> false;
 
     /** The small files of one log directory that were parsed already, by content. Many folders have the same. Thread-safe. */
     static final class Parsed {
@@ -81,6 +87,9 @@ final class FolderReading {
         SortedSet<Long> bases = new TreeSet<>();
         names.forEach(own -> SegmentHeaders.segment(own).ifPresent(bases::add));
         segments.addAll(bases);
+        stoppedInOrder = clean;
+        Set<String> present = new HashSet<>(names);
+        isPadded = base -> endsInZeros(SegmentHeaders.name(base, TimeEntry.ENDING), present);
         exact = !segments.isEmpty();
         int last = segments.size() - 1;
         while (last >= 0 && !readTail(segments.get(last), clean)) {
@@ -140,6 +149,8 @@ final class FolderReading {
 
     /** @param clean whether the broker stopped in order */
     FolderReading fromListing(ListedFolder listed, boolean clean) {
+        stoppedInOrder = clean;
+        isPadded = base -> listed.lastEntry(base).filter(TimeEntry::isZero).isPresent();
         listed.unread().forEach(this::unread);
         listed.smallFiles().forEach(this::small);
         for (ListedFolder.File own : listed.files()) {
@@ -199,7 +210,7 @@ final class FolderReading {
             }
             exact &= headers.isAtEnd() || halfWritten;
             if (found && clean && name.mark() == FolderName.Mark.NONE) {
-                checkTimeIndex(SegmentHeaders.name(base, TimeEntry.ENDING));
+                checkTimeIndex(base);
             }
             return found || !exact || halfWritten && base != segments.get(segments.size() - 1);
         } catch (IOException unreadable) {
@@ -209,17 +220,38 @@ final class FolderReading {
         }
     }
 
-    private void checkTimeIndex(String own) throws IOException {
-        if (names.contains(own)) {
-            try (OpenFile index = new OpenFile(file.path().resolve(own))) {
-                if (index.length() > TimeEntry.LENGTH && TimeEntry.last(index).filter(TimeEntry::isZero).isPresent()) {
-                    flaws.add(new Flaw(Flaw.Type.UNTRIMMED_INDEX, own, 0));
-                }
+    private boolean endsInZeros(String own, Set<String> present) {
+        if (!present.contains(own)) {
+            return false;
+        }
+        try (OpenFile index = new OpenFile(file.path().resolve(own))) {
+            return index.length() > TimeEntry.LENGTH && TimeEntry.last(index).filter(TimeEntry::isZero).isPresent();
+        } catch (IOException unreadable) {
+            unread(own);
+            return false;
+        }
+    }
+
+    private void checkTimeIndex(long base) {
+        if (isPadded.test(base)) {
+            Flaw flaw = new Flaw(Flaw.Type.UNTRIMMED_INDEX, SegmentHeaders.name(base, TimeEntry.ENDING), 0);
+            if (!flaws.contains(flaw)) {
+                flaws.add(flaw);
             }
         }
     }
 
+    /** Kafka only builds the indexes of the segments that it recovers. It trusts those of the others. */
+    private void checkRolledSegments(long recoveryPoint) {
+        for (int next = 1; next < segments.size() && (stoppedInOrder || segments.get(next) <= recoveryPoint); next++) {
+            checkTimeIndex(segments.get(next - 1));
+        }
+    }
+
     PartitionFolder finish(OffsetCheckpoints offsets) {
+        if (name.mark() == FolderName.Mark.NONE) {
+            checkRolledSegments(offsets.recoveryPoint(name.partition()));
+        }
         // The checkpoints go by name, so beside a renamed folder the line can be its namesake's.
         String key = name.mark() == FolderName.Mark.NONE ? name.partition() : "";
         OptionalLong highWatermark = offsets.highWatermark(key);

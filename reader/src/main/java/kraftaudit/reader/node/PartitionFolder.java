@@ -73,7 +73,7 @@ public record PartitionFolder(CapturedFile file, FolderName name, Optional<Direc
             /** The segment ends within a batch, or in zeros. */
             TORN,
             BAD_HEADER,
-            /** The last time index ends in zeros, although the broker stopped in order. */
+            /** A time index ends in zeros, and Kafka will not recover its segment. */
             UNTRIMMED_INDEX,
             /** This small file is in UTF-16, which Kafka cannot read. Copying can cause that, so it was read as text. */
             UTF_16,

@@ -47,6 +47,23 @@ public final class RepairPlanner {
         return new RepairPlanner(cluster, earlier, held).plan();
     }
 
+    /** Whether no log shows a lost write, and a plain start is safe if in fact none was lost. */
+    public static boolean isNeedlessAfterKill(ClusterAtEnd cluster) {
+        List<Partition> partitions = new ArrayList<>();
+        for (Partition partition : cluster.partitions()) {
+            Partition intact = partition;
+            for (Replica replica : partition.examined()) {
+                ReplicaLog log = replica.log().orElseThrow();
+                if (!log.looksWhole()) {
+                    return false;
+                }
+                intact = intact.with(replica.broker(), log, true);
+            }
+            partitions.add(intact);
+        }
+        return plan(new ClusterAtEnd(cluster.nodes(), cluster.voters(), partitions), List.of(), Set.of()).equals(Repair.NONE);
+    }
+
     /** @param faulty voters whose metadata logs cannot be used, besides those that the cluster knows to be unfit */
     public static Repair withoutMajority(ClusterAtEnd cluster, List<Integer> faulty) {
         Stream<Integer> unfit = cluster.voters().stream()

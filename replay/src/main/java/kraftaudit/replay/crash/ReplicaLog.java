@@ -23,6 +23,11 @@ public record ReplicaLog(String folder, long start, long end, int lastEpoch, Off
         return Offsets.between(start, end).minus(records);
     }
 
+    /** Whether it is there, has no gap, and reaches its own high watermark. */
+    boolean looksWhole() {
+        return !folder.isEmpty() && end >= highWatermark && gaps().isEmpty();
+    }
+
     boolean hasSameRecords(ReplicaLog other) {
         return records.stretches().equals(other.records.stretches());
     }

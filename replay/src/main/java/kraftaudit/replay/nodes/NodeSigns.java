@@ -29,6 +29,8 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
         SAME_PROCESS,
         /** {@code collect} saw no process, or the user says that it was stopped. */
         SAID_STOPPED,
+        /** {@code collect} saw that its machine has been up since before its last process registered. */
+        MACHINE_STAYED_UP,
         /** A repair keeps it from starting, or it has one with which it would have won the last election. */
         BLOCKED,
         SOME_DISK_CLOSED,
@@ -53,6 +55,11 @@ public record NodeSigns(int id, Broker.Phase phase, Set<Sign> signs, long lastRe
     public boolean mayHaveChanged() {
         boolean stopped = has(Sign.SAID_STOPPED) || has(Sign.NEW_DISKS) || has(Sign.SOME_DISK_CLOSED);
         return has(Sign.SEEN_RUNNING) || ranOn(stopped) || !stopped && !isFenced();
+    }
+
+    /** Whether its disks have all that its last process wrote, even if that was killed. */
+    public boolean keptItsWrites() {
+        return has(Sign.MACHINE_STAYED_UP) && !has(Sign.NEW_DISKS) && !lostWrites.getAsBoolean();
     }
 
     boolean isFenced() {
