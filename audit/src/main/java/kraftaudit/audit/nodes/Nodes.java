@@ -72,7 +72,7 @@ public record Nodes(QuorumAtEnd quorum, List<Integer> brokers, List<Integer> all
     @SuppressWarnings("exports")
     public static RestartModel model(Analysis analysis, List<Integer> alsoCrashed) {
         Nodes nodes = of(analysis);
-        return RestartModel.of(analysis, nodes.quorum.voters(), nodes.quorum.forgetful(), nodes.all, alsoCrashed);
+        return RestartModel.of(analysis, nodes.quorum, nodes.all, alsoCrashed::contains);
     }
 
     /** The nodes during a recovery, which stops each of them before it starts it. */

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -21,9 +20,11 @@ import kraftaudit.reader.event.Event;
 import kraftaudit.reader.identity.DirectoryId;
 import kraftaudit.replay.copy.CheckpointFacts;
 import kraftaudit.replay.copy.CopyHistory;
+import kraftaudit.replay.copy.HeldOffsets;
 import kraftaudit.replay.crash.ClusterAtEnd.MetadataLog;
 import kraftaudit.replay.crash.RepairBatch;
 import kraftaudit.replay.crash.Step;
+import kraftaudit.replay.nodes.QuorumAtEnd;
 import kraftaudit.replay.state.ClusterState;
 import kraftaudit.replay.state.Entity;
 import kraftaudit.replay.state.Kind;
@@ -43,37 +44,47 @@ public final class BestLog {
     /** For each voter that can get the repair, the offset up to which its log is that of the source. */
     private final SortedMap<Integer, Long> agreed = new TreeMap<>();
     private final List<Integer> voters;
-    private final List<Integer> forgetful;
+    /** The voters whose disks are new or from an older snapshot, and so may lack what they acknowledged. */
+    private final List<Integer> withOlderDisks;
     private final List<Integer> withoutDecisions;
 
-    private BestLog(Analysis analysis, CopyHistory source, List<Integer> voters, List<Integer> forgetful) {
+    private BestLog(Analysis analysis, CopyHistory source, QuorumAtEnd quorum) {
         this.analysis = analysis;
         this.source = source;
-        this.voters = voters;
-        this.forgetful = forgetful;
+        voters = quorum.voters();
+        withOlderDisks = quorum.forgetful();
         kept = whole(source);
         analysis.replicas().nodes().forEach(node -> BrokerCopy.history(node.node(), analysis.cluster())
             .ifPresent(copy -> copies.put(node.id(), copy)));
         if (hasStateAtEnd()) {
-            voters.stream().filter(id -> copies.containsKey(id) && isVoter(id))
-                .forEach(id -> agreement(copies.get(id)).ifPresent(offset -> agreed.put(id, offset)));
+            voters.stream().filter(id -> copies.containsKey(id) && isVoter(id)).forEach(this::admit);
         }
         if (!hasAllCommitted()) {
-            agreed.keySet().removeAll(forgetful);
+            agreed.keySet().removeAll(withOlderDisks);
         }
-        if (agreed.values().stream().filter(offset -> end() - offset <= FAR_BEHIND).count() > voters.size() / 2) {
+        long nearlyLevel = agreed.values().stream().filter(offset -> end() - offset <= FAR_BEHIND).count();
+        if (isMajority(nearlyLevel)) {
             agreed.values().removeIf(offset -> end() - offset > FAR_BEHIND);
         }
         withoutDecisions = withoutDecisions();
     }
 
-    static Optional<BestLog> of(Analysis analysis, List<Integer> voters, List<Integer> forgetful) {
+    /** The copy on the main branch that ends last. Among equals, that of a voter. */
+    static Optional<BestLog> of(Analysis analysis, QuorumAtEnd quorum) {
+        if (analysis.cluster().main().isEmpty()) {
+            return Optional.empty();
+        }
+        HeldOffsets main = analysis.cluster().main().get().held();
         Comparator<KeptLog> byEnd = Comparator.comparingInt(KeptLog::lastEpoch).thenComparingLong(KeptLog::endOffset);
-        return analysis.cluster().main().flatMap(main -> analysis.cluster().series().current().stream()
-            .filter(copy -> !copy.held().isEmpty() && copy.held().divergence(main.held()).isEmpty())
-            .max(Comparator.comparing(BestLog::whole, byEnd)
-                .thenComparing(copy -> voters.contains(copy.id().nodeId().orElse(-1)))))
-            .map(source -> new BestLog(analysis, source, voters, forgetful));
+        Comparator<CopyHistory> byRank = Comparator.comparing(BestLog::whole, byEnd)
+            .thenComparing(copy -> quorum.voters().contains(copy.id().nodeId().orElse(-1)));
+        return analysis.cluster().series().current().stream()
+            .filter(copy -> !copy.held().isEmpty() && copy.held().divergence(main).isEmpty())
+            .max(byRank).map(source -> new BestLog(analysis, source, quorum));
+    }
+
+    private boolean isMajority(long count) {
+        return count > voters.size() / 2;
     }
 
     private static KeptLog whole(CopyHistory copy) {
@@ -93,9 +104,10 @@ public final class BestLog {
      * forgotten nothing. If all voters have a log and the best one is that of such a voter, a recovery could keep no more either.
      */
     private boolean hasAllCommitted() {
-        List<Integer> reliable = agreed.keySet().stream().filter(id -> !forgetful.contains(id)).toList();
-        return 2 * reliable.size() >= voters.size()
-            || agreed.size() == voters.size() && reliable.stream().anyMatch(id -> agreed.get(id) == end());
+        List<Integer> reliable = agreed.keySet().stream().filter(id -> !withOlderDisks.contains(id)).toList();
+        boolean inEveryMajority = !isMajority(voters.size() - reliable.size());
+        boolean bestIsReliable = reliable.stream().anyMatch(id -> agreed.get(id) == end());
+        return inEveryMajority || agreed.size() == voters.size() && bestIsReliable;
     }
 
     /** The repair is worked out from the state at the end of the main branch, of which a damaged copy can have more. */
@@ -106,22 +118,26 @@ public final class BestLog {
     /** A dynamic quorum takes a node with another disk for an observer. */
     private boolean isVoter(int node) {
         Optional<DirectoryId> own = analysis.replicas().node(node).flatMap(copy -> copy.node().disks().get(0).id());
-        return source.state().voters().at(end() - 1).value().stream().flatMap(set -> set.voters().stream())
-            .filter(voter -> voter.id() == node && !voter.directoryId().isZero())
-            .map(voter -> own.equals(Optional.of(voter.directoryId()))).reduce(Boolean::logicalOr).orElse(true);
+        List<DirectoryId> listed = source.state().voters().at(end() - 1).value().stream().flatMap(set -> set.voters().stream())
+            .filter(voter -> voter.id() == node).map(voter -> voter.directoryId()).filter(id -> !id.isZero()).toList();
+        return listed.isEmpty() || own.filter(listed::contains).isPresent();
     }
 
-    /** Empty if the copy is damaged, or the source cannot continue it. */
-    private OptionalLong agreement(CopyHistory copy) {
-        KeptLog own = whole(copy);
-        boolean readable = copy.scan().readWholeLog() && !copy.held().isEmpty() && own.endOffset() == copy.held().endOffset();
-        boolean behind = own.lastEpoch() < kept.lastEpoch() || own.lastEpoch() == kept.lastEpoch() && own.endOffset() <= end()
-            || RepairBatch.isOvertaken(analysis.cluster(), copy);
-        long offset = Math.min(Math.min(own.endOffset(), end()), copy.held().divergence(source.held()).orElse(Long.MAX_VALUE));
-        boolean fits = readable && behind && offset >= checkpointEnd(copy)
-            && offset > Math.max(source.held().startOffset(), copy.held().startOffset())
-            && upTo(copy, offset).endOffset() == offset && upTo(source, offset).endOffset() == offset;
-        return fits ? OptionalLong.of(offset) : OptionalLong.empty();
+    private void admit(int voter) {
+        CopyHistory copy = copies.get(voter);
+        Continuation continuation = Continuation.of(log(copy), log(source), copy.held().divergence(source.held()),
+            RepairBatch.isOvertaken(analysis.cluster(), copy));
+        if (continuation.refusal().isEmpty()) {
+            agreed.put(voter, continuation.offset());
+        }
+    }
+
+    private static Continuation.Log log(CopyHistory copy) {
+        KeptLog log = whole(copy);
+        HeldOffsets held = copy.held();
+        boolean readable = copy.scan().readWholeLog() && !held.isEmpty() && log.endOffset() == held.endOffset();
+        return new Continuation.Log(readable, held.isEmpty() ? 0 : held.startOffset(), log.endOffset(), log.lastEpoch(),
+            checkpointEnd(copy), offset -> upTo(copy, offset).endOffset() == offset);
     }
 
     private static long checkpointEnd(CopyHistory copy) {
@@ -135,10 +151,12 @@ public final class BestLog {
         } else if (!agreed.containsKey(node)) {
             return MetadataLog.UNFIT;
         }
-        if (endsWithRepair() && !(isReleased(node) && agreed.size() > voters.size() / 2) || withoutDecisions.contains(node)) {
+        boolean repairIsSettled = isReleased(node) && isMajority(agreed.size());
+        boolean awaitsRepair = endsWithRepair() && !repairIsSettled;
+        if (awaitsRepair || withoutDecisions.contains(node)) {
             return MetadataLog.LACKS_DECISIONS;
         }
-        return forgetful.contains(node) ? MetadataLog.OLDER : MetadataLog.SOUND;
+        return withOlderDisks.contains(node) ? MetadataLog.OLDER : MetadataLog.SOUND;
     }
 
     private boolean isReleased(int voter) {
@@ -159,13 +177,13 @@ public final class BestLog {
             .toList();
         boolean anyCrashed = replicas.nodes().stream()
             .anyMatch(node -> node.node().hasFolders() && replicas.liveness(node.id()).mayHaveLostWrites());
-        long others = voters.size() - agreed.size();
-        if (!anyCrashed || behind.isEmpty() || behind.size() + others <= voters.size() / 2) {
+        long unfit = voters.size() - agreed.size();
+        if (!anyCrashed || behind.isEmpty() || !isMajority(behind.size() + unfit)) {
             return List.of();
         }
         long lastChange = lastChange(analysis.end().stream().flatMap(state -> state.entities(Kind.PARTITION)));
         List<Integer> lacking = behind.stream().filter(id -> agreed.get(id) <= lastChange).toList();
-        return lacking.size() + others > voters.size() / 2 ? lacking : List.of();
+        return isMajority(lacking.size() + unfit) ? lacking : List.of();
     }
 
     /** The offset of the last record that set a value of some entities. */

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.reader.identity.ServerSettings;
 import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.PartitionFolder;
@@ -22,8 +22,10 @@ final class FolderSorting {
 
     private final BrokerCopy broker;
     private final Metadata metadata;
-    private final Map<String, Integer> names = new HashMap<>();
-    private final Set<Disk> picked = new HashSet<>();
+    /** How many folders Kafka would load for each partition and mark. */
+    private final Map<String, Integer> folderCounts = new HashMap<>();
+    /** The directories of which the copy has only some folders. */
+    private final Set<Disk> partlyCopied = new HashSet<>();
     /** The directories that log.dirs leaves out. */
     private final List<Disk> outside;
     /** The partitions whose *-future folder lies in the directory that the metadata names. */
@@ -40,33 +42,46 @@ final class FolderSorting {
             for (PartitionFolder folder : disk.contents().folders()) {
                 here.add(folder.name().partition());
                 hasSegments |= !folder.segments().isEmpty();
-                Optional<Entity> assigned = metadata.partition(folder).filter(this::isAssigned);
-                if (assigned.isPresent() && !outside.contains(disk)) {
-                    names.merge(key(folder, folder.name().mark()), 1, Integer::sum);
-                    if (folder.name().mark() == FolderName.Mark.FUTURE && disk.id().isPresent()
-                        && disk.id().equals(directory(assigned.get()))) {
-                        promoted.add(folder.name().partition());
-                    }
+                if (!outside.contains(disk)) {
+                    metadata.partition(folder).filter(this::isAssigned).ifPresent(partition -> count(disk, folder, partition));
                 }
             }
         }
-        for (Disk disk : broker.node().disks()) {
-            Map<Boolean, Long> noted = disk.contents().offsets().files().values().stream()
-                .flatMap(file -> file.value().orElse(Map.of()).keySet().stream()).distinct()
-                .collect(Collectors.partitioningBy(here::contains, Collectors.counting()));
-            if (!disk.contents().listed() && noted.get(false) >= Math.max(FEWEST_LEFT_OUT, noted.get(true) + 1)
-                || disk.contents().badListing().isPresent()) {
-                picked.add(disk);
-            }
+        broker.node().disks().stream().filter(disk -> isPartlyCopied(disk, here)).forEach(partlyCopied::add);
+    }
+
+    private void count(Disk disk, PartitionFolder folder, Entity partition) {
+        folderCounts.merge(key(folder, folder.name().mark()), 1, Integer::sum);
+        if (folder.name().mark() == FolderName.Mark.FUTURE && disk.id().isPresent() && disk.id().equals(directory(partition))) {
+            promoted.add(folder.name().partition());
         }
+    }
+
+    /** A listing has every folder unless it is damaged. A plain copy is partial if it lacks most of what its checkpoints name. */
+    private static boolean isPartlyCopied(Disk disk, Set<String> copiedPartitions) {
+        if (disk.contents().badListing().isPresent()) {
+            return true;
+        } else if (disk.contents().listed()) {
+            return false;
+        }
+        Set<String> noted = new HashSet<>();
+        disk.contents().offsets().files().values().forEach(file -> noted.addAll(file.value().orElse(Map.of()).keySet()));
+        long present = noted.stream().filter(copiedPartitions::contains).count();
+        long missing = noted.size() - present;
+        return missing >= FEWEST_LEFT_OUT && missing > present;
     }
 
     /** Kafka loads no partition from a metadata.log.dir that is not also in log.dirs. */
     private boolean isOnlyForMetadata(Disk disk) {
-        return disk.hasFolders() && broker.node().settings().filter(settings -> settings.has("metadata.log.dir"))
-            .filter(settings -> broker.node().path(disk).filter(path -> settings.directories().indexOf(path) == 0
-                && settings.list(settings.has("log.dirs") ? "log.dirs" : "log.dir").stream()
-                    .noneMatch(data -> data.equals(path) || data.equals(path + "/"))).isPresent()).isPresent();
+        Optional<ServerSettings> given = broker.node().settings();
+        if (!disk.hasFolders() || given.isEmpty() || !given.get().has("metadata.log.dir")) {
+            return false;
+        }
+        ServerSettings settings = given.get();
+        Optional<String> path = broker.node().path(disk);
+        boolean isMetadataLogDir = path.isPresent() && settings.directories().indexOf(path.get()) == 0;
+        List<String> logDirs = settings.list(settings.has("log.dirs") ? "log.dirs" : "log.dir");
+        return isMetadataLogDir && !logDirs.contains(path.get()) && !logDirs.contains(path.get() + "/");
     }
 
     BrokerCopy broker() {
@@ -75,7 +90,7 @@ final class FolderSorting {
 
     /** Whether so many folders are missing that they were probably left out of the copy. */
     boolean isExcerpt() {
-        return !picked.isEmpty();
+        return !partlyCopied.isEmpty();
     }
 
     private static String key(PartitionFolder folder, FolderName.Mark mark) {
@@ -88,17 +103,23 @@ final class FolderSorting {
 
     Why of(Disk disk, PartitionFolder folder) {
         Why why = ofStopped(disk, folder);
-        // Kafka writes partition.metadata before the first batch, and renames its small files into place.
-        boolean settled = why.fate() == Fate.KEPT || why.fate() == Fate.UNKNOWN || why == Why.ALREADY_STRAY
-            || why == Why.MARKED_DELETED || why == Why.WRONG_NAME || why == Why.NOT_IN_LOG_DIRS
-            || why == Why.MALFORMED_FILE && folder.log().hasRecords()
-            || why == Why.NO_TOPIC_ID && folder.highWatermark().orElse(0) > 0;
-        return broker.changing() && !settled ? Why.CHANGING : why;
+        return broker.changing() && !holdsWhileRunning(why, folder) ? Why.CHANGING : why;
+    }
+
+    /** Kafka writes partition.metadata before the first batch, and renames its small files into place. */
+    private static boolean holdsWhileRunning(Why why, PartitionFolder folder) {
+        return switch (why) {
+            case ALREADY_STRAY, MARKED_DELETED, WRONG_NAME, NOT_IN_LOG_DIRS -> true;
+            case MALFORMED_FILE -> folder.log().hasRecords();
+            case NO_TOPIC_ID -> folder.highWatermark().orElse(0) > 0;
+            default -> why.fate() == Fate.KEPT || why.fate() == Fate.UNKNOWN;
+        };
     }
 
     private Why ofStopped(Disk disk, PartitionFolder folder) {
         FolderName.Mark mark = folder.name().mark();
-        if (isOnlyForMetadata(disk) || outside.contains(disk) && names.containsKey(key(folder, FolderName.Mark.NONE))) {
+        boolean hasFolderInLogDirs = folderCounts.containsKey(key(folder, FolderName.Mark.NONE));
+        if (isOnlyForMetadata(disk) || outside.contains(disk) && hasFolderInLogDirs) {
             return Why.NOT_IN_LOG_DIRS;
         } else if (folder.has(PartitionFolder.Flaw.Type.MALFORMED)) {
             return Why.MALFORMED_FILE;
@@ -111,22 +132,25 @@ final class FolderSorting {
         } else if (folder.topicId().isEmpty()) {
             return metadata.isInZooKeeperMode(broker.id()) ? Why.NO_METADATA : Why.NO_TOPIC_ID;
         }
-        Optional<Entity> partition = metadata.partition(folder);
-        if (partition.filter(this::isAssigned).isEmpty()) {
-            return metadata.whyUnwanted(folder);
-        } else if (partition.get().isNamed() && !partition.get().topic().name().equals(folder.name().topic())) {
+        Optional<Entity> partition = metadata.partition(folder).filter(this::isAssigned);
+        return partition.isPresent() ? ofAssigned(disk, folder, partition.get()) : metadata.whyUnwanted(folder);
+    }
+
+    private Why ofAssigned(Disk disk, PartitionFolder folder, Entity partition) {
+        FolderName.Mark mark = folder.name().mark();
+        if (partition.isNamed() && !partition.topic().name().equals(folder.name().topic())) {
             return Why.WRONG_NAME;
-        } else if (names.getOrDefault(key(folder, mark), 1) > 1) {
+        } else if (folderCounts.getOrDefault(key(folder, mark), 1) > 1) {
             return Why.TWICE;
         } else if (mark == FolderName.Mark.NONE && promoted.contains(folder.name().partition())) {
             return Why.REPLACED_BY_FUTURE;
         } else if (mark == FolderName.Mark.FUTURE) {
-            return names.containsKey(key(folder, FolderName.Mark.NONE)) || disk.id().equals(directory(partition.get()))
-                ? Why.MOVING : Why.NOT_COMPARED;
+            boolean hasCurrentFolder = folderCounts.containsKey(key(folder, FolderName.Mark.NONE));
+            return hasCurrentFolder || disk.id().equals(directory(partition)) ? Why.MOVING : Why.NOT_COMPARED;
         } else if (folder.has(PartitionFolder.Flaw.Type.TORN) || folder.has(PartitionFolder.Flaw.Type.BAD_HEADER)) {
             return Why.DAMAGED_END;
         }
-        return folder.has(PartitionFolder.Flaw.Type.UNTRIMMED_INDEX) && metadata.expires(partition.get(), broker.node())
+        return folder.has(PartitionFolder.Flaw.Type.UNTRIMMED_INDEX) && metadata.expires(partition, broker.node())
             ? Why.EXPIRES : Why.IN_USE;
     }
 
@@ -137,11 +161,28 @@ final class FolderSorting {
 
     /** @param setAside whether a folder of the partition is here, which the broker does not take */
     Why withoutFolder(Entity partition, boolean setAside) {
-        Optional<DirectoryId> directory = directory(partition);
-        Optional<Disk> home = broker.node().disks().stream().filter(disk -> directory.isPresent() ? disk.id().equals(directory)
-            : disk.contents().offsets().highWatermark(partition.name()).isPresent()).findFirst();
-        boolean looked = setAside || home.map(disk -> !picked.contains(disk)).orElse(broker.whole() && picked.isEmpty());
-        return !looked ? Why.NOT_COPIED : broker.changing() ? Why.CHANGING : Why.FOLLOWS_WITHOUT_FOLDER;
+        if (!setAside && !wouldHaveBeenCopied(partition)) {
+            return Why.NOT_COPIED;
+        }
+        return broker.changing() ? Why.CHANGING : Why.FOLLOWS_WITHOUT_FOLDER;
+    }
+
+    private boolean wouldHaveBeenCopied(Entity partition) {
+        for (Disk disk : broker.node().disks()) {
+            if (belongsOn(disk, partition)) {
+                return !partlyCopied.contains(disk);
+            }
+        }
+        return broker.whole() && partlyCopied.isEmpty();
+    }
+
+    /** Where the metadata names no directory, a line in its checkpoint of high watermarks does. */
+    private boolean belongsOn(Disk disk, Entity partition) {
+        Optional<DirectoryId> assigned = directory(partition);
+        if (assigned.isPresent()) {
+            return disk.id().equals(assigned);
+        }
+        return disk.contents().offsets().highWatermark(partition.name()).isPresent();
     }
 
     private Optional<DirectoryId> directory(Entity partition) {
