@@ -29,6 +29,7 @@ import kraftaudit.reader.node.Disk;
 import kraftaudit.reader.node.FolderName;
 import kraftaudit.reader.node.NodeCopy;
 import kraftaudit.reader.node.PartitionFolder;
+import kraftaudit.reader.settings.Launch;
 import kraftaudit.replay.cluster.Broker;
 import kraftaudit.replay.state.Kind;
 
@@ -148,9 +149,11 @@ final class IdentityChecks {
             return;
         }
         boolean inImage = node.node().settings().filter(settings -> settings.form() == ServerSettings.Form.VARIABLES).isPresent();
-        // An image's script gives up formatting as soon as it meets a directory that is formatted.
+        // Apache's and Confluent's scripts give up formatting as soon as they meet a directory that is formatted.
+        boolean skipsFormatted = node.node().settings().flatMap(ServerSettings::launch)
+            .filter(launch -> launch.image() == Launch.Image.BITNAMI).isPresent();
         boolean allAreNew = disks.stream().allMatch(one -> one.meta().isEmpty());
-        if (inImage && allAreNew || formatsItself()) {
+        if (inImage && (allAreNew || skipsFormatted) || formatsItself()) {
             found.add(Problem.of("N01", Effect.AT_RISK, node, disk.label() + " is empty, and "
                 + (inImage ? "the container image" : "a broker with KIP-1262") + " will format it at the next start",
                 Action.of(Type.CHECK, "The log directory is empty, so its volume may not be mounted. Check the mount before you "

@@ -24,6 +24,13 @@ class PlannedRestartsTest {
         assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
     }
 
+    /** Retention has emptied a log, or compaction and the crash have left gaps in different replicas. */
+    @ParameterizedTest
+    @ValueSource(longs = {-6079, -37213, -55858, -60369, -66304, -86793})
+    void whatKafkaHasRemovedDoesNotMisleadTheElection(long seed) {
+        assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
+    }
+
     /** The only broker that is down is held, and the others have gone on without some of its messages. */
     @ParameterizedTest
     @ValueSource(longs = {5383361, 5389212, 5529417, 5714175, 5996713})

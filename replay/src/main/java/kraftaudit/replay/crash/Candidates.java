@@ -82,12 +82,13 @@ final class Candidates {
         return brokers;
     }
 
-    /** The other way is the replica that has the most of what the default leader lacks. */
+    /** The other way is the replica with the most of what the default leader lacks. Those that Kafka could elect come first. */
     Optional<Choice> choice() {
         Replica usual = byDefault();
         Optional<Replica> other = Takeover.cost(partition, usual.broker()).stream()
             .filter(loss -> loss.kind() == Loss.Kind.TRUNCATED && !isAbandoned(partition.replica(loss.broker()), usual))
-            .max(Comparator.comparingLong((Loss loss) -> loss.records().count())
+            .max(Comparator.comparing((Loss loss) -> electable.contains(partition.replica(loss.broker())))
+                .thenComparingLong(loss -> loss.records().count())
                 .thenComparing(loss -> partition.replica(loss.broker()), byRank))
             .map(loss -> partition.replica(loss.broker()));
         return other.map(rival -> new Choice(partition.name(), way(usual, rival), way(rival, usual), lossAccepted));

@@ -7,19 +7,12 @@ record LogEnd(int epoch, long offset) implements Comparable<LogEnd> {
     /** @param all the known logs of the partition */
     static LogEnd of(ReplicaLog log, List<ReplicaLog> all) {
         if (log.records().isEmpty()) {
-            return ofEmpty(log, all);
+            // Retention can empty a log. It had got at least as far as the others below its start.
+            return new LogEnd(epochBelow(log.start(), all), log.start());
         }
         long end = log.records().end();
         int epoch = end == log.end() ? log.lastEpoch() : epochBelow(end, List.of(log));
         return new LogEnd(epoch == Offsets.ANY_EPOCH ? epochBelow(end, all) : epoch, end);
-    }
-
-    /** Retention can empty a log, which then has no last batch. It had got at least as far as the others below its start. */
-    private static LogEnd ofEmpty(ReplicaLog log, List<ReplicaLog> all) {
-        long start = log.start();
-        int reached = epochBelow(start, all);
-        boolean continued = all.stream().anyMatch(other -> !other.records().from(start).isEmpty());
-        return new LogEnd(continued || start == 0 ? reached : Math.max(reached, log.lastEpoch()), start);
     }
 
     private static int epochBelow(long offset, List<ReplicaLog> logs) {

@@ -224,6 +224,8 @@ final class History {
         if (from >= disk.start && oneIn(8)) {
             // An earlier segment ends short.
             disk.log.subMap(from, Math.min(disk.end - 1, from + 1 + random.nextInt(3))).clear();
+            // The cleaner syncs what it writes, so no finished pass had reached that segment.
+            disk.cleanerCheckpoint = Math.min(disk.cleanerCheckpoint, from);
             disk.synced = oneIn(4) ? disk.end : 0;
         }
         long hole = disk.end - 2 - random.nextInt(8);
