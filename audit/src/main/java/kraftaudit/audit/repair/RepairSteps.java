@@ -2,6 +2,8 @@ package kraftaudit.audit.repair;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftaudit.audit.advice.Action;
 import kraftaudit.audit.advice.Action.Type;
@@ -55,8 +57,8 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         boolean installs = !repair.controllers().isEmpty();
         List<Action> repairs = others.stream().filter(action -> action.type() == Type.REPAIR_FILES).toList();
         List<OnController> controllers = calls.onControllers(repair);
-        List<Task> saves = calls.rescue(repair.saves());
-        List<Task> rescues = Stream.concat(saves.stream(), calls.rescue(repair.cuts()).stream()).toList();
+        List<Task> saves = calls.rescue(onlySaved());
+        List<Task> rescues = Stream.concat(saves.stream(), calls.rescue(ofCutFolders()).stream()).toList();
         List<Task> checks = calls.replicas(repair, repairs.stream().flatMap(action -> action.effects().stream()).toList())
             .stream().filter(task -> installs || repair.blocked().contains(node(task))).toList();
         List<Task> all = Stream.of(controllers.stream().map(OnController::install).toList(), saves, checks)
@@ -69,7 +71,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         List<Action> actions = new ArrayList<>();
         actions.add(Action.keepDown(cluster.down().stream().filter(id -> installs || nodes.contains(id)).toList()));
         actions.add(new Action(Type.REPAIR_METADATA, nodes, words(untried), List.of(), all));
-        actions.addAll(rescue(repair.cuts(), "Wait until the step before this one is done on all its nodes. " + CUT));
+        actions.addAll(rescue(ofCutFolders(), "Wait until the step before this one is done on all its nodes. " + cut()));
         actions.add(new Action(Type.RELEASE_CONTROLLERS, repair.blocked(), "Lift the block. The command needs the joined "
             + "verified.txt, and refuses unless the repair is complete on all nodes.", List.of(), releases));
         if (installs) {
@@ -97,7 +99,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     }
 
     private List<Action> rescue() {
-        return Stream.concat(rescue(repair.saves(), "Save" + saved()).stream(), rescue(repair.cuts(), CUT).stream()).toList();
+        return Stream.concat(rescue(onlySaved(), "Save" + saved()).stream(), rescue(ofCutFolders(), cut()).stream()).toList();
     }
 
     private List<Action> rescue(List<Step> steps, String words) {
@@ -105,6 +107,29 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
         return brokers.isEmpty() ? List.of()
             : List.of(new Action(Type.SAVE, brokers, words, List.of(), calls.rescue(steps)),
                 Action.keepDown(brokers.stream().filter(cluster.down()::contains).toList()));
+    }
+
+    /** A folder that is cut is saved by the same call, because only that one knows where its segments have gone. */
+    private List<Step> ofCutFolders() {
+        Set<List<Object>> cut = repair.cuts().stream().map(RepairSteps::folder).collect(Collectors.toSet());
+        return repair.rescues().stream().filter(step -> cut.contains(folder(step))).toList();
+    }
+
+    private List<Step> onlySaved() {
+        Set<Step> later = Set.copyOf(ofCutFolders());
+        return repair.saves().stream().filter(step -> !later.contains(step)).toList();
+    }
+
+    private static List<Object> folder(Step rescue) {
+        if (rescue instanceof Step.Cut cut) {
+            return List.of(cut.node(), cut.partition(), cut.folder());
+        }
+        Step.Save save = (Step.Save) rescue;
+        return List.of(save.node(), save.partition(), save.folder());
+    }
+
+    private String cut() {
+        return ofCutFolders().size() == repair.cuts().size() ? CUT : CUT + " It also saves" + saved();
     }
 
     private static int node(Task task) {
@@ -119,7 +144,7 @@ public record RepairSteps(ClusterAtEnd cluster, Repair repair, Calls calls) {
     }
 
     private String words(boolean untried) {
-        String saves = repair.saves().isEmpty() ? "" : " The command also saves" + saved();
+        String saves = onlySaved().isEmpty() ? "" : " The command also saves" + saved();
         if (repair.controllers().isEmpty()) {
             return "Clear what the earlier repair has left. Records that the quorum went on without are moved aside." + saves;
         }

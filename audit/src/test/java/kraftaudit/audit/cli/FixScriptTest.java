@@ -100,6 +100,19 @@ class FixScriptTest {
     }
 
     @Test
+    void everyNodeThatAStepEditsIsKeptStopped() throws Exception {
+        Files.move(folder.resolve("fix"), folder.resolve("unused"));
+        Captures.unpack(Path.of("src/test/resources/released/plan-659087fd.tar.xz"), folder);
+        for (String step : List.of("4", "6")) {
+            for (int node = 1; node <= 3; node++) {
+                fix(node, step);
+            }
+        }
+        String said = Ran.run("plan", "--stopped", folder.resolve("nodes").toString()).flat();
+        assertTrue(said.matches(".*Keep nodes 1, 2 and 3 stopped.*On nodes 1, 2 and 3: Give.*"), said);
+    }
+
+    @Test
     void theReceiptsAndBlocksOfAReleasedRepairAreUnderstood() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
         Captures.unpack(Path.of("src/test/resources/released/plan-e2f7e2ac.tar.xz"), folder);

@@ -3,6 +3,13 @@ package kraftaudit.audit.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
+import kraftaudit.audit.advice.Action;
+import kraftaudit.audit.repair.RepairSteps;
+import kraftaudit.replay.crash.ClusterAtEnd;
+import kraftaudit.replay.crash.Repair;
+import kraftaudit.replay.crash.RepairBatch;
+import kraftaudit.replay.crash.Step;
 import kraftaudit.simulation.restart.RestartCampaign;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,9 +31,19 @@ class PlannedRestartsTest {
         assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
     }
 
+    /** The release checks a saved folder again, and would refuse if another call had moved its segments. */
+    @Test
+    void aFolderIsSavedInTheStepThatCutsIt() {
+        List<Step> both = List.of(new Step.Cut(1, "a-0", "a-0", 24), new Step.Save(1, "a-0", "a-0", 21));
+        Repair repair = new Repair(RepairBatch.NONE, List.of(7), List.of(), both, List.of(), List.of(), Optional.empty());
+        List<Action> actions = new RepairSteps(ClusterAtEnd.UNKNOWN, repair, new PlannedRestarts()).of(List.of(), false);
+        assertEquals(List.of(both),
+            actions.stream().filter(step -> step.type() == Action.Type.SAVE).map(Action::effects).toList());
+    }
+
     /** Retention has emptied a log, or compaction and the crash have left gaps in different replicas. */
     @ParameterizedTest
-    @ValueSource(longs = {-6079, -37213, -55858, -60369, -66304, -86793})
+    @ValueSource(longs = {-6079, -37213, -55858, -60369, -66304, -86793, -892420})
     void whatKafkaHasRemovedDoesNotMisleadTheElection(long seed) {
         assertEquals(List.of(), RestartCampaign.run(seed, 1, new PlannedRestarts()).faults());
     }

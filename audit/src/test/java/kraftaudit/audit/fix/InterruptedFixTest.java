@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -86,9 +87,11 @@ class InterruptedFixTest {
         Path machine = folder.resolve("nodes/node2");
         Files.write(machine.resolve("data/" + LOG + "00000000000000000000.log"), new byte[30], StandardOpenOption.APPEND);
         PrintWriter nowhere = new PrintWriter(new StringWriter());
-        CommandLineTool.run(new String[] {"plan", "--stopped", "-o", folder + "/fix", folder + "/nodes"}, nowhere, nowhere);
-        List<List<String>> calls = calls(folder.resolve("fix/fix.sh"), "node2");
-        assertEquals(List.of("install", "rescue", "holds", "release"), calls.stream().map(call -> call.get(4)).toList());
+        CommandLineTool.run(new String[] {"plan", "--stopped", "--accept-loss=" + rescue.equals("cut"), "-o", folder + "/fix",
+            folder + "/nodes"}, nowhere, nowhere);
+        List<List<String>> calls = new ArrayList<>(calls(folder.resolve("fix/fix.sh"), "node2"));
+        assertTrue(calls.removeIf(call -> call.get(4).equals("holds")));
+        assertEquals(List.of("install", "rescue",  "release"), calls.stream().map(call -> call.get(4)).toList());
         assertTrue(calls.get(1).contains(rescue), calls::toString);
         keepOnly(machine, calls.get(1));
         Map<String, ByteBuffer> untouched = metadataLog(files(machine));

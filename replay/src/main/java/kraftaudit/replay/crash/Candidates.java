@@ -67,7 +67,7 @@ final class Candidates {
         return accepted.map(choice -> partition.replica(choice.other().leader())).orElseGet(this::byDefault);
     }
 
-    /** The brokers whose logs have exactly the records of the leader's. Such a log can be longer if it ends in a gap. */
+    /** The brokers whose logs have exactly the leader's records. Such a log can end later, in a gap that nobody can fill. */
     List<Integer> complete() {
         ReplicaLog leader = log(leader());
         boolean isDefault = matchesPlainStart(leader);
@@ -75,7 +75,9 @@ final class Candidates {
         for (Replica replica : known) {
             ReplicaLog log = log(replica);
             boolean sameRecords = log.lacks(leader.records()).isEmpty() && leader.lacks(log.records()).isEmpty();
-            if (sameRecords && log.end() >= leader.end() && matchesPlainStart(log) == isDefault) {
+            Offsets beyond = Offsets.between(leader.end(), log.end());
+            boolean skipsRecords = known.stream().anyMatch(other -> !log(other).records().sharedWith(beyond).isEmpty());
+            if (sameRecords && log.end() >= leader.end() && !skipsRecords && matchesPlainStart(log) == isDefault) {
                 brokers.add(replica.broker());
             }
         }

@@ -102,7 +102,9 @@ final class Copies {
 
     /** Misread on purpose: above the cleaner's checkpoint, its work looks like gaps. */
     private static Offsets records(Disk disk) {
-        return offsets(disk.stored()).plus(offsets(disk.log.headMap(disk.cleanerCheckpoint).values()));
+        // A finished pass keeps its newest message and syncs it, so the checkpoint never lies beyond the last one.
+        long lastStored = disk.stored().stream().mapToLong(Disk.Message::offset).max().orElse(0);
+        return offsets(disk.stored()).plus(offsets(disk.log.headMap(Math.min(disk.cleanerCheckpoint, lastStored)).values()));
     }
 
     private static Offsets offsets(Collection<Disk.Message> messages) {
