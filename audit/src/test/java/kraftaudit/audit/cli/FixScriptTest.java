@@ -103,7 +103,7 @@ class FixScriptTest {
     void everyNodeThatAStepEditsIsKeptStopped() throws Exception {
         Files.move(folder.resolve("fix"), folder.resolve("unused"));
         Captures.unpack(Path.of("src/test/resources/released/plan-659087fd.tar.xz"), folder);
-        for (String step : List.of("4", "6")) {
+        for (String step : List.of("4", "5", "6")) {
             for (int node = 1; node <= 3; node++) {
                 fix(node, step);
             }

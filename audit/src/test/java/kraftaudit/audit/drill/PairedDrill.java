@@ -42,7 +42,7 @@ final class PairedDrill {
             PairedDrill drill = new PairedDrill(machines, clients, random);
             try {
                 drill.crash(seed);
-                wrong.addAll(drill.startTwice());
+                wrong.addAll(drill.startTwice(seed % 3 == 0));
             } catch (Exception | AssertionError failure) {
                 wrong.add(failure.toString());
             }
@@ -83,7 +83,7 @@ final class PairedDrill {
         }
     }
 
-    private List<String> startTwice() throws Exception {
+    private List<String> startTwice(boolean onlyKilled) throws Exception {
         Path before = machines.capture("before");
         Set<String> plain = startAndRead();
         machines.run(1, "mkdir plain && mv nodes/node*/ plain/ && cp -Rp before/node* nodes/");
@@ -95,6 +95,9 @@ final class PairedDrill {
         List<String> wrong = new ArrayList<>(MetadataJudge.faults(machines.folder(1).getParent(), machines.layout().nodes()));
         report.add(topics.wanted().size() + " acknowledged, " + plain.size() + " read without the plan, " + planned.size()
             + " with it");
+        if (onlyKilled && !planned.containsAll(topics.wanted().keySet())) {
+            wrong.add("no write was lost, and yet acknowledged messages have left their topics");
+        }
         Map<String, List<String>> missing = plain.stream().filter(message -> !planned.contains(message))
             .collect(Collectors.groupingBy(topics.wanted()::get, TreeMap::new, Collectors.toList()));
         for (Map.Entry<String, List<String>> lost : missing.entrySet()) {
