@@ -131,6 +131,12 @@ class WatermarkSimulationTest {
             .rows(OptionalLong.empty()).stream().map(VoterSpan::to).toList()));
     }
 
+    /** The leader committed three more records in the millisecond of the last one that was copied. */
+    @Test
+    void theTimeOfTheLastRecordIsNotSettled() {
+        assertIsTrue(105894, cluster -> assertEquals(Standing.UNDECIDED, answersAt(cluster, 1700000023900L).get(0).standing()));
+    }
+
     private void assertIsTrue(long seed, Consumer<CaptureHistory> expected) {
         counts.clear();
         SimulatedCapture.eachWithResizing(seed, 1, (capture, cluster) -> {

@@ -103,7 +103,7 @@ public final class QuorumWords {
         if (then.isOpen()) {
             proof = "if their record was committed by then";
         } else if (!then.onTrack() && !latest.assumed() && !latest.disputed()) {
-            proof = "unless another leader had taken over by then";
+            proof = "if no later change is missing from the copies";
         } else if (latest.span().source() != VoterSource.STATIC) {
             proof = then.earliest().map(QuorumWords::proof).orElse(proof);
         }

@@ -141,7 +141,7 @@ public final class Watermarks {
     /** The answer while the high watermark was at least {@code reached}, and the log ended at {@code end}. */
     public Optional<AnswerThen> between(long reached, long end, Optional<VoterAnswer> pending) {
         // Whatever was committed by then comes before a committed record that was written later.
-        boolean onTrack = branch.isProven(Math.min(end, branch.held().endOffset() - 1));
+        boolean onTrack = branch.isProven(end);
         Optional<VoterAnswer> earliest = reached > 0 ? atOrOnMain(reached) : Optional.empty();
         return at(end).map(latest -> new AnswerThen(reached, end, earliest, latest, onTrack, pending));
     }
