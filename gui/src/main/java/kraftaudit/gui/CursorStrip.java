@@ -7,11 +7,13 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import kraftaudit.audit.English;
 import kraftaudit.audit.explore.Explorer;
 import kraftaudit.audit.quorum.QuorumWords;
 import kraftaudit.audit.quorum.rows.ClusterIdCheck;
 import kraftaudit.audit.quorum.rows.QuorumRow;
 import kraftaudit.audit.watermarks.VoterAnswer;
+import kraftaudit.audit.watermarks.Watermarks;
 import kraftaudit.audit.words.Names;
 import kraftaudit.gui.model.ClusterViewModel;
 import kraftaudit.replay.Status;
@@ -48,10 +50,14 @@ final class CursorStrip extends HBox {
         List<VoterAnswer> answers = StatePane.committed(model, h);
         answers.forEach(answer -> fact("Committed voters" + StatePane.whose(model, answers, answer), QuorumWords.answer(answer),
             answer.disputed()));
+        long highWatermark = StatePane.highWatermark(model, h);
+        answers.stream().limit(1)
+            .flatMap(answer -> new Watermarks(model.report().cluster(), answer.branch()).inProgress(highWatermark).stream())
+            .forEach(ids -> fact("Appended", English.list(ids), false));
         if (answers.isEmpty()) {
             fact("Committed voters", "unknown", false);
         }
-        Optional<QuorumRow> row = explorer.quorumAt(StatePane.highWatermark(model, h)).stream().findFirst();
+        Optional<QuorumRow> row = explorer.quorumAt(highWatermark).stream().findFirst();
         fact("Cluster id check", row.map(QuorumWords::check).orElse("not examined"),
             row.filter(its -> its.clusterIdResult() == ClusterIdCheck.Result.FAIL).isPresent());
     }

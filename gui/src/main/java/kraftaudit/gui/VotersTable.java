@@ -1,5 +1,6 @@
 package kraftaudit.gui;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,17 +24,20 @@ final class VotersTable {
     }
 
     static RowTable<QuorumLine> of(Exploration exploration, WindowServices services) {
-        RowTable<QuorumLine> table = new RowTable<>("voters", "row", List.of(
+        Optional<QuorumTable> quorum = exploration.explorer().table();
+        List<Column<QuorumLine>> columns = new ArrayList<>(List.of(
             Column.time("From", QuorumLine::from),
             Column.text("High watermarks", QuorumLine::highWatermarks)
                 .orderedBy(Comparator.comparingLong(line -> first(line).orElse(0))),
             Column.text("Voters", QuorumLine::voters),
             Column.text("Change", QuorumLine::change),
             Column.text("Outcome", QuorumLine::outcome),
-            Column.text("Cluster id check", QuorumLine::check),
-            Column.text("Evidence", line -> line.cause().map(Reconfiguration::evidence).orElse(""))), services.queries(),
-            services.saver());
-        Optional<QuorumTable> quorum = exploration.explorer().table();
+            Column.text("Cluster id check", QuorumLine::check)));
+        if (quorum.filter(QuorumTable::hasLoggedChanges).isPresent()) {
+            columns.add(Column.text("Logged at",
+                line -> line.cause().flatMap(Reconfiguration::line).map(Object::toString).orElse("")));
+        }
+        RowTable<QuorumLine> table = new RowTable<>("voters", "row", columns, services.queries(), services.saver());
         List<Transition> lost = quorum.map(QuorumTable::lost).orElse(List.of());
         Consumer<QuorumLine> go = line -> record(line, lost).ifPresentOrElse(
             change -> exploration.inspect(new Focus.OfTransition(change)),

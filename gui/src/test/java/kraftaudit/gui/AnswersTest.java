@@ -87,6 +87,13 @@ class AnswersTest {
     }
 
     @Test
+    void aChangeInProgressShowsAtTheCursor() {
+        opened.open("lost-voter-change");
+        opened.run(() -> opened.window().view().orElseThrow().model().go(52));
+        assertTrue(opened.words("cursor").matches("(?s).*Appended.*1, 2, 3, 4.*"), opened.words("cursor"));
+    }
+
+    @Test
     void aSplitIsDrawnOnBothSides() {
         opened.open("split-quorum");
         assertEquals(List.of("split: controllers 1 and 2", "split: controllers 3, 4 and 5"), redBars());

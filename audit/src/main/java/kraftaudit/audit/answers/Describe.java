@@ -219,7 +219,8 @@ public final class Describe {
             && span.get().voters().isEmpty()) {
             return new Description.Empty(span.get().why());
         }
-        return span.get().source() == VoterSource.STATIC ? new Description.Fixed(span.get())
+        return span.get().source() == VoterSource.STATIC
+            ? new Description.Fixed(watermarks.atOrOnMain(highWatermark).orElseThrow().cut(span.get().from(), span.get().to()))
             : new Description.Recorded(span.get());
     }
 

@@ -79,10 +79,10 @@ public record Description(BranchName branch, OptionalLong asked, long highWaterm
     public record Current(Optional<VoterSet> voters, boolean fixed, String source) {
     }
 
-    /** The committed voters; empty if they are unknown. Static voters have only their ids. */
+    /** The committed voters; empty if they are unknown, or only a setting names them. Static voters have only their ids. */
     public Optional<VoterSet> committedVoters() {
         if (committed instanceof Fixed fixed) {
-            return fixed.span().voters();
+            return fixed.span().status().isPresent() ? fixed.span().voters() : Optional.empty();
         }
         return committed instanceof Recorded recorded ? recorded.span().voters() : Optional.empty();
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.reader.identity.DirectoryId;
+import kraftaudit.replay.cluster.LogLine;
 
 /**
  * One change of the voters, and what became of it.
@@ -19,10 +20,11 @@ import kraftaudit.reader.identity.DirectoryId;
  * @param summary     what it changes in a few words, such as {@code added controller 3}
  * @param reason      a clause about an outcome that is not a proven commit; otherwise empty
  * @param evidence    the proof or the lines that show the outcome, and what they assume
+ * @param line        the best line for a change that only text logs show
  */
 public record Reconfiguration(OptionalLong timestamp, OptionalLong offset, OptionalInt epoch, Kind kind, OptionalInt voterId,
     Optional<DirectoryId> directoryId, List<Integer> before, List<Integer> after, Outcome outcome, Source source, String summary,
-    String reason, String evidence) {
+    String reason, String evidence, Optional<LogLine> line) {
     public Reconfiguration {
         before = List.copyOf(before);
         after = List.copyOf(after);

@@ -136,8 +136,7 @@ public final class QuorumSentences {
             : nodes(last) + When.text(" since ", last.from()) + ". The voters changed "
                 + (changes.size() == 2 ? "once" : changes.size() - 1 + " times") + ".";
         VoterAnswer latest = last.facts().orElseThrow().voters();
-        boolean isStatic = known.stream().anyMatch(row -> row.facts().orElseThrow().voters().assumed())
-            && latest.span().status().isEmpty() || latest.isElected() && !latest.isProven();
+        boolean isStatic = latest.assumed() || latest.isElected() && !latest.isProven();
         boolean onlyDurable = latest.isOnlyDurable() && latest.span().from() > latest.branch().exposedEnd();
         String proof = onlyDurable ? " These voters can no longer be lost, but the copies do not show when they took effect."
             : " This is proven" + assuming(latest, last.first().orElseThrow()) + ".";

@@ -76,6 +76,11 @@ public record QuorumTable(ClusterReport cluster, List<QuorumRow> rows, List<Quor
         return examined ? Optional.empty() : Optional.of(ClusterIdNow.of(this)).filter(now -> now.bootstrap().isPresent());
     }
 
+    /** Whether some change shows only in the text logs. */
+    public boolean hasLoggedChanges() {
+        return changes.stream().anyMatch(change -> change.line().isPresent());
+    }
+
     /** A sentence if changes can be missing for want of text logs. */
     public Optional<String> blindSpot() {
         return Reconfigurations.of(cluster.analysis()).unobserved() ? Optional.of(Reconfigurations.WITHOUT_TEXT_LOGS)

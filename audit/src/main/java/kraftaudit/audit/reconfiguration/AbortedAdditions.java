@@ -64,7 +64,7 @@ final class AbortedAdditions {
         String evidence = "logged at " + abort.line().line() + (tries == 1 ? "" : ", the first of " + tries + " tries")
             + (abort.line().mayBeForged() ? "; a client could have forged the line" : "");
         return new Attempt(voters.map(Map.Entry::getKey).orElse(-1L), time.orElse(Long.MAX_VALUE), time, abort.epoch(),
-            new Effect(Kind.ADD, Optional.of(voter), before, after), Source.TEXT_LOG,
+            new Effect(Kind.ADD, Optional.of(voter), before, after), Source.TEXT_LOG, Optional.of(abort.line().line()),
             new Fate(Outcome.ABORTED, reason, evidence));
     }
 

@@ -1,11 +1,13 @@
 package kraftaudit.audit.reconfiguration;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import kraftaudit.audit.answers.Reconfiguration;
 import kraftaudit.audit.answers.Reconfiguration.Outcome;
 import kraftaudit.audit.answers.Reconfiguration.Source;
 import kraftaudit.reader.event.Voter;
+import kraftaudit.replay.cluster.LogLine;
 
 /**
  * A change of the voters as one source shows it.
@@ -13,7 +15,8 @@ import kraftaudit.reader.event.Voter;
  * @param place  the offset of its record, or without one that of the voters that it would have changed
  * @param latest the time by which it had happened; {@link Long#MAX_VALUE} if nothing shows one
  */
-record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoch, Effect effect, Source source, Fate fate) {
+record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoch, Effect effect, Source source,
+    Optional<LogLine> line, Fate fate) {
     /** An outcome, with the texts of {@link Reconfiguration}. */
     record Fate(Outcome outcome, String reason, String evidence) {
     }
@@ -23,6 +26,6 @@ record Attempt(long place, long latest, OptionalLong timestamp, OptionalInt epoc
         return new Reconfiguration(timestamp, fate.outcome() == Outcome.ABORTED ? OptionalLong.empty() : OptionalLong.of(place),
             epoch, meant.kind(), meant.voter().stream().mapToInt(Voter::id).findFirst(),
             meant.voter().map(Voter::directoryId).filter(id -> !id.isZero()), meant.before(), meant.after(), fate.outcome(),
-            source, meant.words(fate.outcome() == Outcome.COMMITTED), fate.reason(), fate.evidence());
+            source, meant.words(fate.outcome() == Outcome.COMMITTED), fate.reason(), fate.evidence(), line);
     }
 }

@@ -138,7 +138,7 @@ final class LoggedChanges {
         return Effect.between(before, record.voters()).map(effect -> new Attempt(record.offset(), time.orElse(Long.MAX_VALUE),
             best.arrival() == Sighting.Arrival.LATER ? OptionalLong.empty() : time,
             best.arrival() == Sighting.Arrival.WRITTEN ? OptionalInt.of(best.epoch()) : OptionalInt.empty(), effect,
-            Source.TEXT_LOG, fate(same)));
+            Source.TEXT_LOG, Optional.of(best.line().line()), fate(same)));
     }
 
     private Fate fate(List<Sighting> same) {

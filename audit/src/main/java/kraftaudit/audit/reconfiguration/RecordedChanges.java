@@ -75,7 +75,7 @@ final class RecordedChanges {
         Cause record = transition.appended();
         if (record.kind() == Cause.Kind.CHECKPOINT) {
             return new Attempt(record.offset(), record.timestamp(), OptionalLong.empty(), OptionalInt.empty(), effect,
-                Source.CHECKPOINT, Grounds.proven("the checkpoint " + record.place().file()
+                Source.CHECKPOINT, Optional.empty(), Grounds.proven("the checkpoint " + record.place().file()
                     + " has other voters than the log before it; no copy holds the records between them", List.of()));
         }
         return ofRecord(new RecordAt(record.place(), record.offset(), record.epoch(), record.timestamp()), effect,
@@ -111,7 +111,7 @@ final class RecordedChanges {
             case UNPROVEN -> main.excludes(at.offset(), at.epoch()) ? excluded(where, main) : Grounds.open(where);
         };
         return new Attempt(at.offset(), at.timestamp(), LongStream.of(at.timestamp()).filter(TimeWords::isTime).findFirst(),
-            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, fate);
+            OptionalInt.of(at.epoch()), effect, Source.METADATA_LOG, Optional.empty(), fate);
     }
 
     private Fate excluded(String record, Branch main) {

@@ -123,8 +123,8 @@ public final class DescribeDocuments {
 
     private static Optional<String> whyEmpty(Description.Committed committed) {
         return committed instanceof Description.Empty empty ? Optional.of(empty.why())
-            : committed instanceof Description.Fixed fixed && fixed.span().voters().isEmpty() ? Optional.of(fixed.span().why())
-            : Optional.empty();
+            : committed instanceof Description.Fixed fixed && fixed.span().status().isEmpty()
+            ? Optional.of("no copy holds the election that lists the static voters") : Optional.empty();
     }
 
     private static NodeDocument node(NodeState state) {

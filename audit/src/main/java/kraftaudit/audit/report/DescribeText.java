@@ -157,6 +157,8 @@ public final class DescribeText {
             CommittedVoters proven = CommittedVoters.of(cluster);
             page.line(NAME, NAME, between ? "(" + empty.why() + ")"
                 : "last known: " + proven.answer() + " (" + proven.reason() + ")");
+        } else if (answer.committed() instanceof Description.Fixed fixed && answer.committedVoters().isEmpty()) {
+            page.line(NAME, NAME, "(by the settings: " + QuorumWords.voters(fixed.span()) + ")");
         }
         nodes(page, "CurrentObservers", answer.current().voters().map(known -> answer.observers().stream()
             .map(o -> node(o.id(), o.directoryId().map(Object::toString), List.of())).toList()));

@@ -1,6 +1,8 @@
 package kraftaudit.audit.rules;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import kraftaudit.audit.Severity;
 import kraftaudit.audit.Verdict;
 import kraftaudit.audit.Where;
@@ -32,7 +34,9 @@ final class TruncatedChanges {
             verdict.examined();
             String subject = "the voter change at offset " + change.offset().getAsLong();
             if (change.outcome() == Reconfiguration.Outcome.LOST) {
-                verdict.broken(Severity.NOTE, Where.nowhere().atOffset(change.offset().getAsLong()), subject, "",
+                // Its offset now belongs to another record, so only its time places it.
+                Where when = new Where("", OptionalLong.empty(), change.epoch(), change.timestamp(), Optional.empty(), false);
+                verdict.broken(Severity.NOTE, when, subject, "",
                     "was lost: " + change.summary() + "; " + change.evidence(),
                     List.of(assess(change, written.subList(i + 1, written.size()))));
             } else if (change.outcome() == Reconfiguration.Outcome.UNDECIDED) {

@@ -191,6 +191,9 @@ public final class QuorumText {
         if (at.isEmpty()) {
             table.blindSpot().ifPresent(sentence -> page.line(0, 2, sentence));
         }
+        if (table.hasLoggedChanges()) {
+            page.line(0, 2, "Some changes show only in the text logs; --changes names their files and lines.");
+        }
         Lookalikes.found(table.cluster().analysis().profile())
             .ifPresent(numbers -> page.line(0, 2, "The ClusterIdRecord was " + numbers + "."));
         cluster.main().map(Branch::staticVoters).filter(fixed -> !fixed.agree()).ifPresent(fixed ->

@@ -99,6 +99,14 @@ public final class Watermarks {
             && tail.held().epochAt(end).equals(epoch) && !branch.held().epochAt(end).equals(epoch)).findFirst();
     }
 
+    /** Other voters that the leader appended before the high watermark moved on, even if this branch lacks their record. */
+    public Optional<List<Integer>> inProgress(long highWatermark) {
+        Optional<VoterAnswer> answer = at(highWatermark);
+        return answer.flatMap(committed -> committed.appended(highWatermark)).or(() -> tail(highWatermark)
+            .flatMap(tail -> tail.state().voters().at(tail.held().endBelow(highWatermark) - 1).value())
+            .map(set -> List.copyOf(set.ids())).filter(ids -> !answer.flatMap(VoterAnswer::ids).orElse(ids).equals(ids)));
+    }
+
     private Optional<VoterAnswer> pending(long end, long time) throws IOException {
         Optional<Watermarks> tail = tail(end).map(other -> new Watermarks(cluster, other));
         return tail.isEmpty() ? Optional.empty() : tail.get().evenIfLost(tail.get().endAt(time))

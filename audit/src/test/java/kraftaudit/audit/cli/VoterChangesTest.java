@@ -19,6 +19,7 @@ import kraftaudit.audit.casefile.Terms;
 import kraftaudit.audit.watermarks.Standing;
 import kraftaudit.replay.Status;
 import kraftaudit.written.Samples;
+import kraftaudit.written.WrittenLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,14 @@ class VoterChangesTest {
         Path capture = unpacked("lost-addition-healed").resolve("after");
         editLogs(capture, text -> text.replaceAll("(?m)^(\\S+ \\S+) INFO .RaftManager id=(.). Latest set.* offset 26 .*", lines));
         assertEquals(List.of("ADD 1;2;3;4 UNDECIDED"), changes(capture));
+    }
+
+    @Test
+    void theSameSetWrittenAgainIsNoChange() throws Exception {
+        Path node = WrittenLog.of("lead 1 + kraft 1 + voters 1; noop 3; voters 1; noop 3").node("an-id", 1, 1).write(folder);
+        assertEquals(List.of(), changes(node));
+        String text = Ran.run("voters", "--high-watermark=10", node.toString()).flat();
+        assertTrue(text.contains("since high watermark 3,") && text.contains("3 to 10 1 first voter committed"), text);
     }
 
     @Test
