@@ -45,8 +45,14 @@ public record VoterAnswer(Branch branch, VoterSpan span, Status below, boolean e
         }
         // One proof is enough, so it is the one that assumes the least.
         return branch.proofsOf(Math.max(0, highWatermark - 1)).stream().filter(counts)
-            .map(proof -> proof.assumptions().stream().filter(Assumption::canBreakUnseen).sorted().toList())
+            .map(proof -> proof.assumptions().stream().filter(one -> isOpen(one, proof)).sorted().toList())
             .min(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    /** A node acts only on committed records. It cannot have seen another leader's in place of one that cannot be lost. */
+    private boolean isOpen(Assumption assumption, Proof proof) {
+        boolean ofAnotherLog = assumption == Assumption.ONE_BROKER_EPOCH || assumption == Assumption.ONE_LEVEL_RECORD;
+        return assumption.canBreakUnseen() && !(ofAnotherLog && proof.endOffset() <= branch.firmEnd(false));
     }
 
     /** Node ids, ascending; empty if the voters are unknown. */
