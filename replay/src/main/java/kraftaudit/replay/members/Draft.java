@@ -1,0 +1,159 @@
+package kraftaudit.replay.members;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.members.Route.Obstacle;
+
+/** A route while it is being made. Each step is checked against the invariants, and none follows one that breaks them. */
+final class Draft {
+    private final Target target;
+    private final List<Move> moves = new ArrayList<>();
+    private Quorum quorum;
+    private Optional<Obstacle> obstacle = Optional.empty();
+
+    Draft(Quorum quorum, Target target) {
+        this.quorum = quorum;
+        this.target = target;
+    }
+
+    /** The quorum after the steps so far. */
+    Quorum now() {
+        return quorum;
+    }
+
+    Target target() {
+        return target;
+    }
+
+    Route route() {
+        return new Route(target, moves, obstacle);
+    }
+
+    void take(Kind kind, int node) {
+        take(kind, List.of(node));
+    }
+
+    void take(Kind kind, List<Integer> nodes) {
+        take(kind, nodes, List.of());
+    }
+
+    /** Does nothing if there are no nodes. */
+    void take(Kind kind, List<Integer> nodes, List<Integer> list) {
+        take(new Move(kind, nodes, list, false, quorum));
+    }
+
+    private void take(Move move) {
+        if (move.nodes().isEmpty() || obstacle.isPresent()) {
+            return;
+        }
+        Quorum after = move.after();
+        obstacle = Invariants.brokenBy(move, after);
+        if (obstacle.isEmpty()) {
+            append(move);
+            quorum = after;
+        }
+    }
+
+    /** Two waits in a row are one. */
+    private void append(Move move) {
+        if (move.kind() == Kind.AWAIT && !moves.isEmpty() && moves.get(moves.size() - 1).kind() == Kind.AWAIT) {
+            Move last = moves.remove(moves.size() - 1);
+            moves.add(new Move(Kind.AWAIT, Ids.union(last.nodes(), move.nodes()), List.of(), false, last.before()));
+        } else {
+            moves.add(move);
+        }
+    }
+
+    /** A stop or restart that is needed even if the quorum is without a leader meanwhile. */
+    void takeAnnounced(Kind kind, List<Integer> nodes) {
+        take(new Move(kind, nodes, List.of(), !nodes.isEmpty() && Invariants.interrupts(quorum, nodes), quorum));
+    }
+
+    List<Integer> among(List<Integer> nodes, Predicate<Member> wanted) {
+        return Ids.those(nodes, id -> wanted.test(quorum.member(id)));
+    }
+
+    /** A change of leader costs an election, so the leader comes last. */
+    List<Integer> leaderLast(List<Integer> nodes) {
+        return nodes.stream().sorted(Comparator.comparing(id -> quorum.leader().equals(Optional.of(id)))).toList();
+    }
+
+    /** Voters with an empty log come last, so that the others have caught up before they can vote. */
+    List<Integer> emptyLast(List<Integer> nodes) {
+        return nodes.stream().map(quorum::member)
+            .sorted(Comparator.comparing(member -> member.log() == Log.EMPTY || member.needsNewDisk())).map(Member::id).toList();
+    }
+
+    /** Makes a controller follow the leader with a sound disk and sound settings. */
+    void bringIn(int node, List<Integer> list) {
+        int before = moves.size();
+        // The only voter keeps even a cloned disk, because it can have records that nobody else has yet.
+        if (quorum.member(node).needsNewDisk() && !quorum.voters().equals(List.of(node))) {
+            empty(node);
+        }
+        prepare(node, list);
+        run(List.of(node));
+        if (moves.size() > before || quorum.member(node).log() != Log.CAUGHT_UP) {
+            take(Kind.AWAIT, node);
+        }
+    }
+
+    /** What the node has acknowledged must be on the others before it forgets it. */
+    void empty(int node) {
+        List<Integer> listed = quorum.listsInForce().stream().reduce(List.of(), Ids::union);
+        boolean counted = quorum.counting(listed).contains(node);
+        takeAnnounced(Kind.STOP, among(List.of(node), member -> member.process() != Process.DOWN));
+        if (counted && quorum.phase() == Phase.LED) {
+            take(Kind.AWAIT, quorum.counting(listed));
+        }
+        take(Kind.SET_ASIDE, among(List.of(node), member -> member.disk() != Disk.BLANK));
+    }
+
+    /** Gives a node the settings and the format that it needs for a start. */
+    void prepare(int node, List<Integer> list) {
+        take(Kind.VERIFY_DISK, among(List.of(node), member -> member.disk() == Disk.NOT_COPIED && member.isController()));
+        take(Kind.CONFIGURE, among(List.of(node), member -> needsSettings(member, list)), list);
+        take(Kind.FORMAT, among(List.of(node), member -> member.disk() == Disk.BLANK));
+    }
+
+    boolean needsSettings(Member member, List<Integer> list) {
+        if (member.hasWrongSettings()) {
+            return true;
+        }
+        if (!quorum.isDynamic()) {
+            return !member.configured().equals(list);
+        }
+        boolean joins = !quorum.isVoter(member) || member.disk() != Disk.OWN;
+        // An empty node has nothing but its settings to find the leader with, and would take a static list for the voters.
+        boolean findsNobody = member.has(Trait.OTHER_KIND)
+            || !member.configured().isEmpty() && Collections.disjoint(member.configured(), quorum.voters(Member::counts));
+        return joins && member.has(Trait.UNNAMED) || member.log() == Log.EMPTY && findsNobody;
+    }
+
+    /** Starts or restarts nodes, unless they already run with their settings. */
+    void run(List<Integer> nodes) {
+        Predicate<Member> outdated = member -> member.has(Trait.NEEDS_RESTART)
+            || !quorum.isDynamic() && !member.inForce().equals(member.configured());
+        takeAnnounced(Kind.RESTART, among(nodes, outdated.and(member -> member.process() != Process.DOWN)));
+        take(Kind.REWRITE_STATE, among(nodes, quorum::refusesStoredVoters));
+        take(Kind.START, among(nodes, member -> !member.isRunning()));
+    }
+
+    /** Gives nodes that do not vote the controllers to call. One that is down gets them for its next start. */
+    void redirect(List<Integer> nodes, List<Integer> list) {
+        List<Integer> blocked = among(nodes, member -> member.hasWrongSettings() || quorum.refusesStoredVoters(member));
+        take(Kind.CONFIGURE, among(nodes, member -> member.hasWrongSettings() || !member.configured().equals(list)), list);
+        run(Ids.union(blocked, among(nodes, member -> !member.isAway())));
+        take(Kind.REWRITE_STATE, among(nodes, member -> member.process() == Process.DOWN && quorum.refusesStoredVoters(member)));
+    }
+}

@@ -1,0 +1,117 @@
+package kraftaudit.replay.members;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.members.Route.Obstacle;
+
+/** What has to hold after every step. A danger that was there before may last, but no step may add one. */
+final class Invariants {
+    private Invariants() {
+    }
+
+    static Optional<Obstacle> brokenBy(Move move, Quorum after) {
+        Quorum before = move.before();
+        List<Member> members = move.nodes().stream().map(before::member).toList();
+        boolean starts = move.kind() == Kind.START || move.kind() == Kind.RESTART;
+        if (!forgetfulLists(after).stream().allMatch(list -> forgetfulLists(before).contains(list))) {
+            return Optional.of(Obstacle.FORGETFUL_MAJORITY);
+        }
+        if (starts && (members.stream().anyMatch(member -> member.disk() == Disk.FOREIGN)
+            || !listsApart(before).containsAll(listsApart(after)))) {
+            return Optional.of(Obstacle.TWO_MAJORITIES);
+        }
+        if (losesLeader(move, after)) {
+            return Optional.of(Obstacle.LOSES_LEADER);
+        }
+        if (starts && members.stream().anyMatch(member -> member.log() == Log.UNSAVED)) {
+            return Optional.of(Obstacle.DROPS_RECORDS);
+        }
+        if (starts && members.stream().anyMatch(member -> member.has(Trait.TWIN))) {
+            return Optional.of(Obstacle.TWO_PROCESSES);
+        }
+        if (!members.stream().allMatch(member -> isAccepted(move, member))) {
+            return Optional.of(Obstacle.KAFKA_REFUSES);
+        }
+        if (move.kind() == Kind.RECOVER && before.holders().size() >= Quorum.majorityOf(before.voters())) {
+            return Optional.of(Obstacle.NEEDLESS_RECOVERY);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean losesLeader(Move move, Quorum after) {
+        return switch (move.kind()) {
+            case VERIFY, AWAIT, ADD, AWAIT_JOIN, REMOVE -> !after.hasMajority();
+            case STOP, RESTART -> !move.interrupts() && interrupts(move.before(), move.nodes());
+            default -> false;
+        };
+    }
+
+    /** Whether a quorum that has a leader can be without one while some nodes are down. */
+    static boolean interrupts(Quorum quorum, List<Integer> nodes) {
+        boolean anyVotes = quorum.listsInForce().stream().anyMatch(list -> !Collections.disjoint(quorum.counting(list), nodes));
+        return quorum.phase() == Phase.LED && anyVotes && !quorum.survivesStopOf(nodes);
+    }
+
+    /**
+     * The lists with a running majority that may lack a committed record. Such a majority has nobody who is known to have caught
+     * up, and too few of the old voters to meet every majority that can have committed something.
+     */
+    private static List<List<Integer>> forgetfulLists(Quorum quorum) {
+        int mayHaveMissed = quorum.voters().size() - Quorum.majorityOf(quorum.voters());
+        List<Integer> caughtUp = quorum.ids(member -> member.log() == Log.CAUGHT_UP);
+        return quorum.listsInForce().stream().filter(list -> {
+            List<Integer> lagging = Ids.minus(quorum.counting(list), caughtUp);
+            int holders = Ids.common(lagging, quorum.holders()).size();
+            return lagging.size() - holders + Math.min(holders, mayHaveMissed) >= Quorum.majorityOf(list);
+        }).toList();
+    }
+
+    /** The pairs of static lists whose running majorities need not have a node in common. */
+    static Set<Set<List<Integer>>> listsApart(Quorum quorum) {
+        List<List<Integer>> able = quorum.listsInForce().stream()
+            .filter(list -> quorum.counting(list).size() >= Quorum.majorityOf(list)).toList();
+        Set<Set<List<Integer>>> pairs = new HashSet<>();
+        for (List<Integer> one : able) {
+            for (List<Integer> other : able) {
+                if (quorum.counting(Ids.union(one, other)).size() >= Quorum.majorityOf(one) + Quorum.majorityOf(other)) {
+                    pairs.add(Set.of(one, other));
+                }
+            }
+        }
+        return pairs;
+    }
+
+    /** The conditions of Kafka's AddVoterHandler, RemoveVoterHandler, LeaderState, Formatter and KafkaConfig. */
+    private static boolean isAccepted(Move move, Member member) {
+        Quorum quorum = move.before();
+        boolean takesChanges = quorum.isDynamic() && quorum.phase() == Phase.LED && quorum.voters().equals(quorum.committed());
+        boolean isDown = member.process() == Process.DOWN;
+        return switch (move.kind()) {
+            case ADD -> takesChanges && !quorum.isVoter(member) && member.counts() && member.log() == Log.CAUGHT_UP;
+            case REMOVE -> takesChanges && quorum.isVoter(member) && quorum.voters().size() > 1
+                && (isDown || !member.has(Trait.AUTO_JOIN));
+            case UNREGISTER -> quorum.can(Ability.UNREGISTERS) && isDown && !quorum.isVoter(member);
+            case MAKE_DYNAMIC -> quorum.can(Ability.BECOMES_DYNAMIC) && member.counts();
+            case SET_ASIDE, REWRITE_STATE -> isDown;
+            case FORMAT, FORMAT_FIRST -> isDown && member.disk() == Disk.BLANK;
+            case START -> canStart(quorum, member) && !quorum.refusesStoredVoters(member);
+            case RESTART -> canStart(quorum, member);
+            default -> true;
+        };
+    }
+
+    private static boolean canStart(Quorum quorum, Member member) {
+        boolean listFitsRole = quorum.isDynamic() || member.configured().contains(member.id()) == member.isController();
+        return listFitsRole && member.disk() != Disk.BLANK && !member.has(Trait.OTHER_ID);
+    }
+}

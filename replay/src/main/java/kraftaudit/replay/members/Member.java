@@ -1,0 +1,170 @@
+package kraftaudit.replay.members;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One node, as far as the quorum is concerned.
+ *
+ * @param inForce    the static voters with which it last started; empty if it has none, or they are unknown
+ * @param configured the controllers that its settings name: the static voters, or in a dynamic quorum the bootstrap servers.
+ *                   Empty if they are unknown
+ */
+public record Member(int id, Role role, Process process, Disk disk, Log log, List<Integer> inForce, List<Integer> configured,
+                     Set<Trait> traits) {
+    /** What a change of its settings puts right. */
+    static final Set<Trait> IN_SETTINGS = Set.of(Trait.WRONG_ADDRESSES, Trait.LOOPBACK, Trait.NO_ROLE, Trait.OTHER_ID,
+        Trait.NEW_MACHINE, Trait.MOVING, Trait.REFUSED);
+
+    public Member {
+        inForce = List.copyOf(inForce);
+        configured = List.copyOf(configured);
+        traits = Set.copyOf(traits);
+    }
+
+    /** What it is meant to be. */
+    public enum Role { CONTROLLER, COMBINED, BROKER }
+
+    /** What its process does. */
+    public enum Process {
+        RUNNING,
+        DOWN,
+        /** The others cannot reach it. It may be down, frozen or cut off. */
+        SILENT,
+        UNKNOWN
+    }
+
+    /** The directory of its metadata log. */
+    public enum Disk {
+        /** It belongs to this quorum. If the node is a voter, this is the disk that counts. */
+        OWN,
+        /** The voters record has this node with another directory id. */
+        REPLACED,
+        /** It holds another history under the same cluster id, or would begin one. */
+        FOREIGN,
+        /** It is not formatted. */
+        BLANK,
+        NOT_COPIED
+    }
+
+    /** Its metadata log, compared with the quorum's. */
+    public enum Log {
+        CAUGHT_UP,
+        /** It may lack the newest records, but has all that it ever acknowledged. */
+        BEHIND,
+        /** A voter with such a log can vote against records that it once acknowledged. */
+        EMPTY,
+        /** It has records that may have been committed, and that the quorum will make it drop. */
+        UNSAVED
+    }
+
+    /** Further facts. */
+    public enum Trait {
+        /** A second machine runs with its node id. */
+        TWIN,
+        /** Its disk is a copy of another node's. */
+        CLONE,
+        /** While it runs, it adds itself to the voters. */
+        AUTO_JOIN,
+        /** Somebody removed it from the voters. */
+        RETIRED,
+        /** Somebody removed it, and auto-join undid that. */
+        REJOINED,
+        /** The metadata has a registration of it as a controller. */
+        REGISTERED,
+        /** The voters record has another port than the node. */
+        NEW_PORT,
+        /** The voters record has another host name than the node, and that name does not work. */
+        NEW_HOST,
+        /** The operator wants it at another address. */
+        MOVING,
+        /** Its settings have addresses at which it does not find the voters. */
+        WRONG_ADDRESSES,
+        /** Kafka refuses the way in which its settings name the controllers. */
+        REFUSED,
+        /** It advertises a loopback address to controllers on other hosts. */
+        LOOPBACK,
+        /** Its listener has no host name, so add-controller would announce localhost. */
+        UNNAMED,
+        /** It is a voter, but process.roles lacks controller. */
+        NO_ROLE,
+        /** Its settings have another node.id than its disk. */
+        OTHER_ID,
+        /** Its settings are those of a dynamic quorum although this one is static, or the other way round. */
+        OTHER_KIND,
+        /** Nothing is known of it but its id and its address. */
+        NEW_MACHINE,
+        /** Its process may have older settings than its file. */
+        NEEDS_RESTART
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    public boolean isController() {
+        return role != Role.BROKER;
+    }
+
+    public boolean isRunning() {
+        return process == Process.RUNNING;
+    }
+
+    /** Whether something shows that it does not work. */
+    public boolean isAway() {
+        return process == Process.DOWN || process == Process.SILENT;
+    }
+
+    /** Whether the voters record has an address that is no longer its own. */
+    public boolean hasMoved() {
+        return has(Trait.NEW_PORT) || has(Trait.NEW_HOST);
+    }
+
+    /** Whether its fetches and votes count for those who list it as a voter. */
+    boolean counts() {
+        return isRunning() && isController() && disk == Disk.OWN && !has(Trait.NO_ROLE);
+    }
+
+    boolean needsNewDisk() {
+        return disk == Disk.FOREIGN || disk == Disk.BLANK || has(Trait.CLONE);
+    }
+
+    boolean hasWrongSettings() {
+        return !Collections.disjoint(traits, IN_SETTINGS);
+    }
+
+    public Member with(Role other) {
+        return new Member(id, other, process, disk, log, inForce, configured, traits);
+    }
+
+    public Member with(Process other) {
+        return new Member(id, role, other, disk, log, inForce, configured, traits);
+    }
+
+    public Member with(Disk other) {
+        return new Member(id, role, process, other, log, inForce, configured, traits);
+    }
+
+    public Member with(Log other) {
+        return new Member(id, role, process, disk, other, inForce, configured, traits);
+    }
+
+    public Member with(Trait trait) {
+        Set<Trait> more = EnumSet.of(trait);
+        more.addAll(traits);
+        return new Member(id, role, process, disk, log, inForce, configured, more);
+    }
+
+    public Member withLists(List<Integer> newInForce, List<Integer> newConfigured) {
+        return new Member(id, role, process, disk, log, newInForce, newConfigured, traits);
+    }
+
+    Member without(Trait... gone) {
+        Set<Trait> left = new HashSet<>(traits);
+        List.of(gone).forEach(left::remove);
+        return new Member(id, role, process, disk, log, inForce, configured, left);
+    }
+}

@@ -1,0 +1,142 @@
+package kraftaudit.replay.members;
+
+import java.util.List;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
+
+/**
+ * One step of an operator.
+ *
+ * @param list       the controllers that it writes into settings or hands to a recovery; otherwise empty
+ * @param interrupts whether it announces that the quorum is without a leader meanwhile
+ * @param before     the quorum to which it is applied
+ */
+public record Move(Kind kind, List<Integer> nodes, List<Integer> list, boolean interrupts, Quorum before) {
+    public Move {
+        nodes = List.copyOf(nodes);
+        list = List.copyOf(list);
+    }
+
+    /** A check or a wait that fails ends the plan. */
+    public enum Kind {
+        /** Check that the live quorum has a leader and the copied voters, and that these nodes have caught up. */
+        VERIFY,
+        /** Check that nodes which were not copied still have their disks and their settings. */
+        VERIFY_DISK,
+        /** Wait for a leader, and until these nodes have caught up. */
+        AWAIT,
+        STOP_TWIN,
+        STOP,
+        /** Copy the metadata log. */
+        SAVE,
+        /** Move the metadata out of the log directory. */
+        SET_ASIDE,
+        /** Name the controllers in the settings, and correct what else is wrong there. */
+        CONFIGURE,
+        /** Make the address in the voters record work again. */
+        RESTORE_ADDRESS,
+        /** Put the static voters of the settings into quorum-state, keeping the epoch and the vote. */
+        REWRITE_STATE,
+        /** Format a node so that it joins. */
+        FORMAT,
+        /** Format the first voter of a new quorum. */
+        FORMAT_FIRST,
+        START,
+        /** One node at a time. Where Kafka demands it, this includes {@link #REWRITE_STATE}. */
+        RESTART,
+        ADD,
+        /** Wait until a node with auto-join has made itself a voter. */
+        AWAIT_JOIN,
+        REMOVE,
+        UNREGISTER,
+        MAKE_DYNAMIC,
+        /** Hand over to a recovery. No step follows. */
+        RECOVER
+    }
+
+    /** The first of its nodes. */
+    public Member member() {
+        return before.member(nodes.get(0));
+    }
+
+    /** The quorum once the step has succeeded. */
+    public Quorum after() {
+        Quorum changed = before.changing(nodes, this::applied);
+        return switch (kind) {
+            case VERIFY, AWAIT -> changed.with(Phase.LED).withVoters(agreedVoters(changed));
+            case STOP, RESTART -> interrupts ? changed.with(Phase.LEADERLESS) : changed;
+            case ADD, AWAIT_JOIN -> changed.withVoters(Ids.union(before.voters(), nodes));
+            case REMOVE -> changed.withVoters(Ids.minus(before.voters(), nodes));
+            case FORMAT_FIRST -> changed.withVoters(nodes).with(Phase.LEADERLESS);
+            case MAKE_DYNAMIC -> new Quorum(true, before.abilities(), before.phase(), before.voters(), before.voters(),
+                before.leader(), before.members().stream().map(Move::inDynamicQuorum).toList());
+            default -> changed;
+        };
+    }
+
+    private static List<Integer> agreedVoters(Quorum quorum) {
+        List<List<Integer>> lists = quorum.listsInForce();
+        return lists.size() == 1 ? lists.get(0) : quorum.voters();
+    }
+
+    private static Member inDynamicQuorum(Member member) {
+        Member free = member.withLists(List.of(), member.configured());
+        return member.has(Trait.OTHER_KIND) ? free.without(Trait.OTHER_KIND) : free.with(Trait.OTHER_KIND);
+    }
+
+    private Member applied(Member member) {
+        return switch (kind) {
+            case VERIFY, AWAIT -> withKnownDisk(member).with(Process.RUNNING).with(Log.CAUGHT_UP);
+            case VERIFY_DISK -> withKnownDisk(member);
+            case STOP_TWIN -> member.without(Trait.TWIN);
+            case STOP -> member.with(Process.DOWN);
+            case SAVE -> member.with(Log.BEHIND);
+            case SET_ASIDE -> member.with(Disk.BLANK).with(Log.EMPTY).without(Trait.CLONE)
+                .withLists(List.of(), member.configured());
+            case CONFIGURE -> configured(member);
+            case RESTORE_ADDRESS -> atOldAddress(member);
+            case REWRITE_STATE -> member.withLists(member.configured(), member.configured());
+            case FORMAT -> member.with(before.isDynamic() && before.isVoter(member) ? Disk.REPLACED : Disk.OWN);
+            case FORMAT_FIRST -> member.with(Disk.OWN).with(Log.CAUGHT_UP);
+            case START, RESTART -> started(member);
+            case REMOVE, AWAIT_JOIN -> member.with(member.disk() == Disk.REPLACED ? Disk.OWN : member.disk())
+                .without(Trait.NEW_PORT, Trait.NEW_HOST);
+            case UNREGISTER -> member.without(Trait.REGISTERED);
+            case ADD, MAKE_DYNAMIC, RECOVER -> member;
+        };
+    }
+
+    private static Member withKnownDisk(Member member) {
+        return member.disk() == Disk.NOT_COPIED ? member.with(Disk.OWN) : member;
+    }
+
+    /** A controller that is left out of the list must not join again. In a static quorum it can only be a broker. */
+    private Member configured(Member member) {
+        Member changed = member.without(Member.IN_SETTINGS.toArray(Trait[]::new)).without(Trait.OTHER_KIND, Trait.UNNAMED)
+            .withLists(member.inForce(), list).with(Trait.NEEDS_RESTART);
+        if (list.contains(member.id())) {
+            return changed;
+        }
+        return before.isDynamic() ? changed.without(Trait.AUTO_JOIN) : changed.with(Role.BROKER);
+    }
+
+    private static Member atOldAddress(Member member) {
+        Member reachable = member.without(Trait.NEW_PORT, Trait.NEW_HOST);
+        return member.has(Trait.NEW_PORT) ? reachable.with(Trait.NEEDS_RESTART) : reachable;
+    }
+
+    private Member started(Member member) {
+        Member running = member.with(Process.RUNNING).without(Trait.NEEDS_RESTART);
+        if (!before.isDynamic()) {
+            return running.withLists(member.configured(), member.configured());
+        }
+        boolean recordFollows = before.voters().size() == 1
+            || before.can(Ability.UPDATES_ADDRESSES) && before.phase() == Phase.LED && !interrupts;
+        return recordFollows ? running.without(Trait.NEW_PORT, Trait.NEW_HOST) : running;
+    }
+}

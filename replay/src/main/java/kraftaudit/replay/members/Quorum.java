@@ -1,0 +1,174 @@
+package kraftaudit.replay.members;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Trait;
+
+/**
+ * The members of a quorum at one moment. All lists ascend by node id.
+ *
+ * @param voters    those of the newest voters record, which Kafka acts on at once; of a static quorum, those of its last election
+ * @param committed the voters before a change that is still in progress, and otherwise the same
+ * @param leader    the last one, whether or not it still leads
+ * @param members   all nodes, with one for each voter
+ */
+public record Quorum(boolean isDynamic, Set<Ability> abilities, Phase phase, List<Integer> voters, List<Integer> committed,
+                     Optional<Integer> leader, List<Member> members) {
+    public Quorum {
+        abilities = Set.copyOf(abilities);
+        voters = List.copyOf(voters);
+        committed = List.copyOf(committed);
+        members = List.copyOf(members);
+    }
+
+    /** What its release of Kafka is known to do. */
+    public enum Ability {
+        /** A node starts although its quorum-state has other static voters than its settings. */
+        IGNORES_STORED_VOTERS,
+        /** The voters record follows when a voter comes back at another address. */
+        UPDATES_ADDRESSES,
+        BECOMES_DYNAMIC,
+        UNREGISTERS
+    }
+
+    /** How the quorum is as a whole. */
+    public enum Phase {
+        LED,
+        LEADERLESS,
+        /** It may have a leader, but the files do not show one. */
+        NOT_SHOWN,
+        /** It has no record yet, and the way it was formatted lets it elect nobody. */
+        NEVER_FORMED,
+        /** Two sides have committed different records. */
+        SPLIT
+    }
+
+    public static int majorityOf(List<Integer> voters) {
+        return voters.size() / 2 + 1;
+    }
+
+    public boolean can(Ability ability) {
+        return abilities.contains(ability);
+    }
+
+    public Optional<Member> find(int id) {
+        for (Member member : members) {
+            if (member.id() == id) {
+                return Optional.of(member);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Member member(int id) {
+        return find(id).orElseThrow();
+    }
+
+    public List<Integer> ids(Predicate<Member> wanted) {
+        List<Integer> ids = new ArrayList<>();
+        for (Member member : members) {
+            if (wanted.test(member)) {
+                ids.add(member.id());
+            }
+        }
+        return Collections.unmodifiableList(ids);
+    }
+
+    public List<Integer> voters(Predicate<Member> wanted) {
+        return ids(member -> isVoter(member) && wanted.test(member));
+    }
+
+    public boolean isVoter(Member member) {
+        return voters.contains(member.id());
+    }
+
+    /** The voters that are shown to work, and that an election could count on. */
+    public List<Integer> working() {
+        return voters(voter -> voter.counts() && !isOut(voter));
+    }
+
+    /** The voters that are shown not to work. */
+    public List<Integer> missing() {
+        return voters(Quorum::isOut);
+    }
+
+    private static boolean isOut(Member voter) {
+        boolean hasItsDisk = voter.disk() == Disk.OWN || voter.disk() == Disk.NOT_COPIED;
+        return voter.isAway() || !hasItsDisk || voter.log() == Log.EMPTY || voter.hasMoved() || voter.has(Trait.LOOPBACK)
+            || voter.has(Trait.NO_ROLE);
+    }
+
+    /** How many more voters are shown to be dispensable. Negative if no majority is shown to work. */
+    public int tolerated() {
+        return working().size() - majorityOf(voters);
+    }
+
+    /** The same if every voter works of which the files show nothing. */
+    public int toleratedAtBest() {
+        return voters.size() - missing().size() - majorityOf(voters);
+    }
+
+    /** The controllers that could vote and do not. One that somebody removed or shut down is not waiting for that. */
+    public List<Integer> spares() {
+        return ids(member -> member.isController() && !isVoter(member) && !member.has(Trait.RETIRED)
+            && (member.isRunning() || member.has(Trait.CLONE) || member.disk() == Disk.FOREIGN));
+    }
+
+    /** The voters that are shown to have everything that they ever acknowledged. */
+    public List<Integer> holders() {
+        return voters(voter -> voter.disk() == Disk.OWN && voter.log() != Log.EMPTY);
+    }
+
+    /** Whether Kafka refuses to start a node, because its quorum-state has other voters than its settings. */
+    public boolean refusesStoredVoters(Member member) {
+        return !isDynamic && !can(Ability.IGNORES_STORED_VOTERS) && !member.inForce().isEmpty()
+            && !member.configured().isEmpty() && !member.inForce().equals(member.configured());
+    }
+
+    /** The lists of voters by which a running controller may stand for election. */
+    List<List<Integer>> listsInForce() {
+        if (isDynamic) {
+            return List.of(voters);
+        }
+        return members.stream().filter(member -> member.counts() && member.inForce().contains(member.id())).map(Member::inForce)
+            .distinct().toList();
+    }
+
+    List<Integer> counting(List<Integer> list) {
+        return ids(member -> member.counts() && list.contains(member.id()));
+    }
+
+    boolean hasMajority() {
+        return listsInForce().stream().anyMatch(list -> counting(list).size() >= majorityOf(list));
+    }
+
+    /** Whether enough voters run, and can be reached, to elect a leader while some nodes are down. */
+    boolean survivesStopOf(List<Integer> nodes) {
+        return changing(ids(member -> nodes.contains(member.id()) || member.hasMoved()), member -> member.with(Process.DOWN))
+            .hasMajority();
+    }
+
+    public Quorum changing(List<Integer> nodes, UnaryOperator<Member> change) {
+        return withMembers(members.stream().map(member -> nodes.contains(member.id()) ? change.apply(member) : member).toList());
+    }
+
+    public Quorum withMembers(List<Member> others) {
+        return new Quorum(isDynamic, abilities, phase, voters, committed, leader, others);
+    }
+
+    public Quorum with(Phase other) {
+        return new Quorum(isDynamic, abilities, other, voters, committed, leader, members);
+    }
+
+    Quorum withVoters(List<Integer> others) {
+        return new Quorum(isDynamic, abilities, phase, others, others, leader, members);
+    }
+}

@@ -1,0 +1,40 @@
+package kraftaudit.replay.members;
+
+import java.util.List;
+import java.util.Optional;
+import kraftaudit.replay.members.Move.Kind;
+
+/**
+ * The safe way to a target, or the reason why there is none.
+ *
+ * @param moves with an obstacle, only those that avert a present danger
+ */
+public record Route(Target target, List<Move> moves, Optional<Obstacle> obstacle) {
+    public Route {
+        moves = List.copyOf(moves);
+    }
+
+    /** What stands in the way. All but the first three are invariants that the next step would break. */
+    public enum Obstacle {
+        SPLIT,
+        STAYS_STATIC,
+        /** One of the wanted voters is only a broker. */
+        NOT_A_CONTROLLER,
+        /** A majority could form that lacks a committed record. */
+        FORGETFUL_MAJORITY,
+        TWO_MAJORITIES,
+        LOSES_LEADER,
+        DROPS_RECORDS,
+        TWO_PROCESSES,
+        KAFKA_REFUSES,
+        NEEDLESS_RECOVERY
+    }
+
+    public boolean recovers() {
+        return moves.stream().anyMatch(move -> move.kind() == Kind.RECOVER);
+    }
+
+    public boolean interrupts() {
+        return moves.stream().anyMatch(Move::interrupts);
+    }
+}

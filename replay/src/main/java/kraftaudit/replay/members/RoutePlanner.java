@@ -1,0 +1,114 @@
+package kraftaudit.replay.members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
+import kraftaudit.replay.members.Route.Obstacle;
+
+/** Derives the steps from a quorum to a target: end what is dangerous, get a leader, and then change one thing at a time. */
+public final class RoutePlanner {
+    private RoutePlanner() {
+    }
+
+    public static Route plan(Quorum quorum, Target target) {
+        Optional<Obstacle> impossible = impossible(quorum, target);
+        if (impossible.isPresent()) {
+            return new Route(target, List.of(), impossible);
+        }
+        Route route = plan(quorum, target, StaticChanges::atOnce);
+        if (route.obstacle().isPresent() && !quorum.isDynamic()) {
+            route = plan(quorum, target, StaticChanges::oneByOne);
+        }
+        if (route.obstacle().isEmpty()) {
+            return route;
+        }
+        Draft urgent = new Draft(quorum, target);
+        avertDangers(urgent);
+        return new Route(target, urgent.route().moves(), route.obstacle());
+    }
+
+    private static Optional<Obstacle> impossible(Quorum quorum, Target target) {
+        if (quorum.phase() == Phase.SPLIT) {
+            return Optional.of(Obstacle.SPLIT);
+        }
+        if (!quorum.ids(Member::isController).containsAll(target.voters())) {
+            return Optional.of(Obstacle.NOT_A_CONTROLLER);
+        }
+        if (target.becomesDynamic() && !quorum.isDynamic() && !quorum.can(Ability.BECOMES_DYNAMIC)) {
+            return Optional.of(Obstacle.STAYS_STATIC);
+        }
+        return Optional.empty();
+    }
+
+    private static Route plan(Quorum quorum, Target target, BiConsumer<Draft, List<Integer>> resize) {
+        Draft draft = new Draft(quorum, target);
+        List<Integer> presumed = Ids.minus(quorum.voters(), quorum.voters(RoutePlanner::cannotFollow));
+        boolean mayBeLed = quorum.phase() == Phase.LED || quorum.phase() == Phase.NOT_SHOWN;
+        if (quorum.phase() == Phase.NEVER_FORMED) {
+            found(draft);
+        } else if (mayBeLed && presumed.size() >= Quorum.majorityOf(quorum.voters())) {
+            avertDangers(draft);
+            draft.take(Kind.VERIFY, toVerify(draft, presumed));
+        } else {
+            draft = new Draft(quorum.with(Phase.LEADERLESS), target);
+            avertDangers(draft);
+            if (!Election.hold(draft)) {
+                draft.take(Kind.RECOVER, quorum.voters(), target.voters());
+                return draft.route();
+            }
+        }
+        if (!quorum.isDynamic() && target.becomesDynamic()) {
+            // Kafka needs the directory id of every voter for this, so one that is gone has to leave first.
+            resize.accept(draft, draft.now().voters(voter -> voter.counts() || target.wants(voter)));
+            draft.take(Kind.MAKE_DYNAMIC, draft.now().voters());
+        }
+        if (draft.now().isDynamic()) {
+            new DynamicChanges(draft).reachTarget();
+        } else {
+            resize.accept(draft, target.voters());
+        }
+        for (int broker : draft.now().ids(member -> !member.isController() && member.disk() == Disk.FOREIGN)) {
+            draft.bringIn(broker, target.voters());
+        }
+        return draft.route();
+    }
+
+    private static boolean cannotFollow(Member voter) {
+        boolean mayHaveItsDisk = voter.disk() == Disk.OWN || voter.disk() == Disk.NOT_COPIED;
+        return voter.isAway() || !mayHaveItsDisk || voter.log() == Log.EMPTY || voter.log() == Log.UNSAVED
+            || voter.has(Trait.NO_ROLE);
+    }
+
+    /** A voter that is to leave may be dead without a sign in the files, so the plan relies on it only if it has to. */
+    private static List<Integer> toVerify(Draft draft, List<Integer> presumed) {
+        List<Integer> needed = draft.among(presumed, voter -> voter.log() == Log.CAUGHT_UP && voter.isRunning()
+            || draft.target().wants(voter) && !voter.hasWrongSettings() && !voter.hasMoved());
+        List<Integer> joining = draft.among(draft.target().voters(), member -> member.counts() && member.log() == Log.CAUGHT_UP);
+        return Ids.union(needed.size() >= Quorum.majorityOf(draft.now().voters()) ? needed : presumed, joining);
+    }
+
+    private static void avertDangers(Draft draft) {
+        Quorum quorum = draft.now();
+        draft.take(Kind.SAVE, quorum.ids(member -> member.log() == Log.UNSAVED));
+        draft.take(Kind.STOP_TWIN, quorum.ids(member -> member.has(Trait.TWIN)));
+        draft.take(Kind.STOP, quorum.ids(member -> member.disk() == Disk.FOREIGN));
+    }
+
+    /** No controller has a record, so nothing can be lost. One of them begins alone. */
+    private static void found(Draft draft) {
+        List<Integer> controllers = draft.now().ids(Member::isController);
+        int first = draft.target().voters().get(0);
+        draft.take(Kind.STOP, controllers);
+        controllers.forEach(draft::empty);
+        draft.take(Kind.CONFIGURE, draft.among(List.of(first), Member::hasWrongSettings), draft.target().voters());
+        draft.take(Kind.FORMAT_FIRST, first);
+        draft.take(Kind.START, first);
+        draft.take(Kind.AWAIT, first);
+    }
+}

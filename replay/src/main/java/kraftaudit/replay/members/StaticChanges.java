@@ -1,0 +1,103 @@
+package kraftaudit.replay.members;
+
+import java.util.ArrayList;
+import java.util.List;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Move.Kind;
+
+/** Changes the voters of a static quorum that has a leader, by restarting its nodes with another list. */
+final class StaticChanges {
+    private StaticChanges() {
+    }
+
+    /** With one round of restarts. The invariants refuse that if the old and the new list can elect leaders apart. */
+    static void atOnce(Draft draft, List<Integer> wanted) {
+        roll(draft, wanted, wanted);
+    }
+
+    /** With a round for each voter. The majorities of two lists that differ by one voter always overlap. */
+    static void oneByOne(Draft draft, List<Integer> wanted) {
+        List<Integer> list = draft.now().voters();
+        roll(draft, list, wanted);
+        List<Integer> leaving = Ids.minus(list, wanted);
+        List<Integer> dead = draft.among(leaving, voter -> !voter.counts());
+        List<Integer> changes = new ArrayList<>(dead);
+        changes.addAll(Ids.minus(wanted, list));
+        changes.addAll(draft.leaderLast(Ids.minus(leaving, dead)));
+        for (int id : changes) {
+            list = list.contains(id) ? Ids.minus(list, List.of(id)) : Ids.union(list, List.of(id));
+            roll(draft, list, wanted);
+        }
+    }
+
+    private static void roll(Draft draft, List<Integer> list, List<Integer> wanted) {
+        List<Integer> staying = draft.among(list, member -> member.counts() || wanted.contains(member.id()));
+        List<Integer> leaving = draft.now().ids(member -> member.isController() && !list.contains(member.id())
+            && (draft.now().isVoter(member) || member.inForce().contains(member.id()) && member.process() != Process.DOWN));
+        List<Integer> stillBrokers = draft.among(Ids.minus(leaving, wanted),
+            member -> member.role() == Role.COMBINED && member.isRunning());
+        boolean changesList = !draft.now().listsInForce().equals(List.of(list));
+        List<Integer> needed = stopIfSpare(draft, leaving);
+        moveAddresses(draft, list);
+        if (needed.isEmpty()) {
+            redirectBrokers(draft, list, wanted);
+        }
+        draft.emptyLast(draft.among(staying, member -> !member.counts() || member.log() != Log.CAUGHT_UP))
+            .forEach(id -> draft.bringIn(id, list));
+        draft.leaderLast(staying).forEach(id -> draft.bringIn(id, list));
+        draft.take(Kind.STOP, needed);
+        if (changesList) {
+            // What the old list has committed until now has to be on the new voters too.
+            draft.take(Kind.AWAIT, staying);
+        }
+        draft.among(staying, Member::needsNewDisk).forEach(id -> draft.bringIn(id, list));
+        if (!needed.isEmpty()) {
+            redirectBrokers(draft, list, wanted);
+        }
+        stillBrokers.forEach(id -> draft.bringIn(id, Ids.union(list, wanted)));
+    }
+
+    /** Returns the nodes that have to keep running for now, because the old list has no majority without them. */
+    private static List<Integer> stopIfSpare(Draft draft, List<Integer> leaving) {
+        List<Integer> counted = draft.among(leaving, Member::counts);
+        List<Integer> rest = Ids.minus(draft.now().voters(voter -> voter.counts() && voter.log() == Log.CAUGHT_UP), leaving);
+        boolean areSpare = rest.size() >= Quorum.majorityOf(draft.now().voters()) && draft.now().survivesStopOf(leaving);
+        List<Integer> needed = areSpare ? List.of() : Ids.common(counted, draft.now().voters());
+        List<Integer> stopped = Ids.minus(leaving, needed);
+        boolean mayHaveFetched = !draft.among(stopped, member -> member.process() != Process.DOWN).isEmpty();
+        draft.take(Kind.STOP, stopped);
+        if (mayHaveFetched) {
+            draft.take(Kind.AWAIT, Ids.union(rest, needed));
+        }
+        return needed;
+    }
+
+    /** Until all voters know a new address, an election can fail. So they restart without waiting for each other. */
+    private static void moveAddresses(Draft draft, List<Integer> list) {
+        List<Integer> running = draft.now().voters(Member::counts);
+        if (draft.among(Ids.common(running, list), voter -> voter.has(Trait.MOVING)).isEmpty()) {
+            return;
+        }
+        running.forEach(id -> draft.prepare(id, draft.now().voters()));
+        draft.run(running);
+        draft.take(Kind.AWAIT, running);
+    }
+
+    /** A broker has to know every controller that can lead. Its list elects nobody, so it may run ahead of the rounds. */
+    private static void redirectBrokers(Draft draft, List<Integer> list, List<Integer> wanted) {
+        List<Integer> all = Ids.union(list, wanted);
+        draft.redirect(draft.now().ids(broker -> {
+            if (broker.isController() || broker.needsNewDisk()) {
+                return false;
+            }
+            if (broker.has(Trait.OTHER_KIND)) {
+                return broker.hasWrongSettings();
+            }
+            boolean isExact = broker.inForce().equals(all) && !draft.needsSettings(broker, all);
+            return list.equals(wanted) ? !isExact : !broker.inForce().containsAll(list);
+        }), all);
+    }
+}

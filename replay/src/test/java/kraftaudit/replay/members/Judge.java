@@ -1,0 +1,323 @@
+package kraftaudit.replay.members;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
+
+/**
+ * Follows a route on its own model of Raft, and shares no logic with the planner or its invariants. Sets of nodes are bit masks.
+ * It keeps every set of nodes that can be the only holders of a committed record, and lets the leader commit on every possible
+ * majority after each step.
+ */
+final class Judge {
+    private static final int NODES = 8;
+
+    private final Quorum first;
+    private final int[] inForce = new int[NODES];
+    private final int[] configured = new int[NODES];
+    private Set<Integer> holders = new HashSet<>();
+    private boolean dynamic;
+    private boolean led;
+    private int voters;
+    private int running;
+    private int blank;
+    private int foreign;
+    private int unlisted;
+    private int clones;
+    private int twins;
+    private int unsaved;
+    private int autoJoin;
+    private int unreachable;
+    private int caughtUp;
+    private int brokers;
+    /** The nodes that were not copied, and have lost their logs. */
+    private final int secretlyEmpty;
+
+    /** Ends a route whose check fails, as an operator would. */
+    private static final class CheckFails extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private Judge(Quorum quorum, int secretlyRunning, int secretlyEmpty) {
+        first = quorum;
+        this.secretlyEmpty = secretlyEmpty;
+        dynamic = quorum.isDynamic();
+        voters = mask(quorum.voters());
+        running = those(Member::isRunning) | secretlyRunning;
+        blank = those(member -> member.disk() == Disk.BLANK);
+        foreign = those(member -> member.disk() == Disk.FOREIGN);
+        unlisted = those(member -> member.disk() == Disk.REPLACED);
+        clones = those(member -> member.has(Trait.CLONE));
+        twins = those(member -> member.has(Trait.TWIN));
+        unsaved = those(member -> member.log() == Log.UNSAVED);
+        autoJoin = those(member -> member.has(Trait.AUTO_JOIN));
+        unreachable = those(Member::hasMoved);
+        caughtUp = those(member -> member.log() == Log.CAUGHT_UP);
+        brokers = those(member -> member.role() == Role.BROKER);
+        for (Member member : quorum.members()) {
+            inForce[member.id()] = mask(member.inForce());
+            configured[member.id()] = mask(member.configured());
+        }
+        majorities(voters, voters).forEach(majority -> holders.add(majority));
+        forget(those(member -> member.log() == Log.EMPTY) | unlisted | secretlyEmpty);
+        led = quorum.phase() == Phase.LED && !electorates(0).isEmpty();
+        if (led) {
+            learn(caughtUp);
+            commit();
+        }
+    }
+
+    /** What is wrong with a route, for any value of what the copies do not show. */
+    static Optional<String> fault(Quorum quorum, Route route) {
+        int unsure = mask(quorum.ids(member -> member.process() == Process.UNKNOWN));
+        int unseen = mask(quorum.ids(member -> member.disk() == Disk.NOT_COPIED));
+        for (int up : subsets(unsure)) {
+            for (int empty : subsets(unseen & ~up)) {
+                try {
+                    new Judge(quorum, up, empty).follow(route);
+                } catch (CheckFails stopped) {
+                    if (up == unsure && empty == 0) {
+                        return Optional.of("a check fails although all is as copied");
+                    }
+                } catch (IllegalStateException wrong) {
+                    return Optional.of(wrong.getMessage());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void follow(Route route) {
+        for (Move move : route.moves()) {
+            Set<Integer> known = dangers();
+            apply(move, mask(move.nodes()));
+            commit();
+            require(known.containsAll(dangers()) || isDoomed(known), "a majority without a committed record can form after "
+                + move.kind() + move.nodes());
+        }
+        if (route.obstacle().isEmpty() && !route.recovers()) {
+            int wanted = mask(route.target().voters());
+            require(led && lists().equals(Set.of(wanted)) && (counting() & wanted) == wanted, "the target is not reached");
+            require(dynamic || !route.target().becomesDynamic(), "the quorum is still static");
+            require(twins == 0 && (foreign & running) == 0 && (unreachable & wanted) == 0 && dangers().isEmpty(),
+                "it is not sound");
+            require((clones & wanted) == 0 || Integer.bitCount(wanted) == 1, "a clone votes");
+        }
+    }
+
+    /** While two static lists can elect apart, each restart changes which nodes could. The route has to end that. */
+    private boolean isDoomed(Set<Integer> known) {
+        return !dynamic && !known.isEmpty() && first.members().stream().filter(Member::isRunning).map(Member::inForce).distinct()
+            .count() > 1;
+    }
+
+    private void apply(Move move, int nodes) {
+        switch (move.kind()) {
+            case VERIFY, AWAIT -> await(nodes);
+            case VERIFY_DISK -> check((nodes & secretlyEmpty) == 0);
+            case STOP_TWIN -> twins &= ~nodes;
+            case STOP -> stop(move, nodes);
+            case SAVE -> unsaved &= ~nodes;
+            case SET_ASIDE -> setAside(move, nodes);
+            case CONFIGURE -> move.nodes().forEach(id -> configure(id, mask(move.list())));
+            case RESTORE_ADDRESS -> unreachable &= ~nodes;
+            case REWRITE_STATE -> move.nodes().forEach(id -> inForce[id] = configured[id]);
+            case FORMAT, FORMAT_FIRST -> {
+                require((nodes & ~blank) == 0, "a directory in use is formatted");
+                blank &= ~nodes;
+                unlisted |= dynamic ? nodes & voters : 0;
+            }
+            case START -> move.nodes().forEach(this::start);
+            case RESTART -> move.nodes().forEach(id -> {
+                stop(move, 1 << id);
+                inForce[id] = configured[id];
+                start(id);
+            });
+            case ADD, AWAIT_JOIN -> add(move, nodes);
+            case REMOVE -> {
+                require((nodes & voters) != 0 && nodes != voters, "Kafka refuses the removal");
+                require((nodes & autoJoin & running) == 0, "auto-join undoes the removal");
+                change(voters & ~nodes, nodes);
+            }
+            case UNREGISTER -> require((nodes & (voters | running)) == 0 && first.can(Ability.UNREGISTERS),
+                "it stays registered");
+            case MAKE_DYNAMIC -> {
+                voters = lists().iterator().next();
+                require(led && first.can(Ability.BECOMES_DYNAMIC) && lists().size() == 1 && (voters & ~counting()) == 0,
+                    "Kafka refuses the upgrade");
+                dynamic = true;
+            }
+            case RECOVER -> {
+                int sound = those(member -> member.disk() == Disk.OWN && member.log() != Log.EMPTY);
+                require(majorities(voters, sound).isEmpty(), "a recovery is not needed");
+            }
+            default -> throw new AssertionError(move);
+        }
+    }
+
+    private void await(int nodes) {
+        check((nodes & ~running) == 0 && !electorates(led || Integer.bitCount(voters) == 1 ? 0 : unreachable).isEmpty());
+        led = true;
+        learn(nodes);
+    }
+
+    private void stop(Move move, int nodes) {
+        boolean counted = lists().stream().anyMatch(list -> (list & counting() & nodes) != 0);
+        running &= ~nodes;
+        caughtUp &= ~nodes;
+        if (led && counted && electorates(unreachable).isEmpty()) {
+            require(move.interrupts(), "an outage is not announced at " + move.kind() + move.nodes());
+            led = false;
+        }
+    }
+
+    private void setAside(Move move, int nodes) {
+        require((nodes & running) == 0, "the files of a running node are moved");
+        require(!holders.contains(nodes), "the only copy of a committed record leaves the quorum");
+        forget(nodes);
+        blank |= nodes;
+        foreign &= ~nodes;
+        clones &= ~nodes;
+        move.nodes().forEach(id -> inForce[id] = 0);
+    }
+
+    private void configure(int id, int list) {
+        configured[id] = list;
+        if ((list & 1 << id) == 0) {
+            autoJoin &= ~(1 << id);
+            brokers |= dynamic ? 0 : 1 << id;
+        }
+    }
+
+    private void start(int id) {
+        int node = 1 << id;
+        if ((running & node) != 0) {
+            return;
+        }
+        require((node & unsaved) == 0, "a start drops records that were not saved");
+        require((node & twins) == 0, "two processes act as one voter");
+        require((node & (blank | foreign)) == 0, "a node starts with the wrong disk");
+        if (!dynamic) {
+            require((configured[id] & node) != (brokers & node), "a node's list does not fit its role");
+            require(first.can(Ability.IGNORES_STORED_VOTERS) || inForce[id] == 0 || inForce[id] == configured[id],
+                "Kafka refuses its quorum-state");
+            inForce[id] = configured[id];
+        }
+        running |= node;
+        unreachable &= led && first.can(Ability.UPDATES_ADDRESSES) || voters == node ? ~node : -1;
+    }
+
+    private void add(Move move, int node) {
+        boolean joinsItself = (node & autoJoin) != 0;
+        require(joinsItself == (move.kind() == Kind.AWAIT_JOIN), "auto-join is overlooked");
+        require((node & running & caughtUp) != 0 && (joinsItself || (node & voters) == 0), "Kafka refuses the addition");
+        change(voters | node, node);
+    }
+
+    /** The tool returns once a majority of the new voters has the record, and with it all earlier ones. */
+    private void change(int next, int node) {
+        require(dynamic && led, "Kafka takes no voter change");
+        voters = next;
+        unlisted &= ~node;
+        unreachable &= ~node;
+        require(!electorates(0).isEmpty(), "a voter change takes the majority away");
+        holders = new HashSet<>(electorates(0));
+    }
+
+    private void commit() {
+        if (led) {
+            holders.addAll(electorates(0));
+        }
+    }
+
+    private void learn(int nodes) {
+        caughtUp |= nodes;
+        holders = holders.stream().map(some -> some | nodes).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** A record that no disk has any more is beyond any plan. */
+    private void forget(int nodes) {
+        holders = holders.stream().map(some -> some & ~nodes).filter(some -> some != 0)
+            .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** The majorities that can elect a leader without some committed record. Two majorities apart are such a case. */
+    private Set<Integer> dangers() {
+        List<Integer> all = electorates(0);
+        return all.stream().filter(majority -> Stream.concat(holders.stream(), all.stream())
+            .anyMatch(some -> (some & majority) == 0))
+            .collect(Collectors.toSet());
+    }
+
+    private int counting() {
+        return running & ~foreign & ~unlisted & ~brokers;
+    }
+
+    private Set<Integer> lists() {
+        return dynamic ? Set.of(voters) : IntStream.range(0, NODES).filter(id -> (counting() & inForce[id] & 1 << id) != 0)
+            .mapToObj(id -> inForce[id]).collect(Collectors.toSet());
+    }
+
+    /** A static majority needs a candidate that has the list. */
+    private List<Integer> electorates(int without) {
+        List<Integer> all = new ArrayList<>();
+        for (int list : lists()) {
+            int candidates = dynamic ? list : IntStream.range(0, NODES).filter(id -> inForce[id] == list)
+                .map(id -> 1 << id).sum();
+            majorities(list, counting() & ~without).stream().filter(some -> (some & candidates) != 0).forEach(all::add);
+        }
+        return all;
+    }
+
+    private static List<Integer> majorities(int list, int among) {
+        List<Integer> all = subsets(list & among);
+        all.removeIf(some -> Integer.bitCount(some) != Integer.bitCount(list) / 2 + 1);
+        return all;
+    }
+
+    private static List<Integer> subsets(int set) {
+        List<Integer> all = new ArrayList<>(List.of(0));
+        for (int some = set; some != 0; some = (some - 1) & set) {
+            all.add(some);
+        }
+        return all;
+    }
+
+    private int those(Predicate<Member> wanted) {
+        return mask(first.ids(wanted));
+    }
+
+    private static int mask(List<Integer> ids) {
+        int mask = 0;
+        for (int id : ids) {
+            mask |= 1 << id;
+        }
+        return mask;
+    }
+
+    private static void check(boolean holds) {
+        if (!holds) {
+            throw new CheckFails();
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalStateException(otherwise);
+        }
+    }
+}

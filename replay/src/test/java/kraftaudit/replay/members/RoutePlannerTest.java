@@ -1,0 +1,145 @@
+package kraftaudit.replay.members;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.replay.members.Move.Kind;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Route.Obstacle;
+import kraftaudit.replay.members.States.Sort;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Each state gets the target that its files suggest and a seeded one. With {@code -Dsweep=whole}, this goes through all states,
+ * and through all targets for up to three controllers. Without it, a seeded part stands for the states with more than two.
+ */
+class RoutePlannerTest {
+    private static final boolean WHOLE = "whole".equals(System.getProperty("sweep"));
+    private static final List<Sort> SOUND = List.of(Sort.FOLLOWING, Sort.FOLLOWING, Sort.FOLLOWING);
+
+    private final Random random = new Random(853);
+    private final Map<String, String> faults = new TreeMap<>();
+    private final Map<String, Integer> outcomes = new TreeMap<>();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void allStatesOfUpToThreeVotersAndTwoFurtherControllers(boolean dynamic) {
+        for (int size = 1; size <= 3; size++) {
+            for (List<Sort> voters : States.choices(Sort.ofVoters(dynamic), size)) {
+                for (int further = 0; further <= 2; further++) {
+                    int controllers = size + further;
+                    States.choices(Sort.ofOthers(), further).stream().filter(any -> WHOLE || controllers <= 2
+                        || random.nextInt(30) == 0)
+                        .forEach(others -> judge(dynamic, voters, others, controllers <= (WHOLE ? 3 : 2)));
+                }
+            }
+        }
+        assertSafeAndRarelyBlocked();
+    }
+
+    @Test
+    void seededStatesOfFourAndFiveVoters() {
+        for (int i = 0; i < (WHOLE ? 3_000 : 200); i++) {
+            boolean dynamic = random.nextBoolean();
+            judge(dynamic, some(Sort.ofVoters(dynamic), i % 4 == 0 ? 4 : 5), some(Sort.ofOthers(), random.nextInt(3)), false);
+        }
+        assertSafeAndRarelyBlocked();
+    }
+
+    private List<Sort> some(List<Sort> sorts, int count) {
+        return Stream.generate(() -> sorts.get(random.nextBoolean() ? 0 : random.nextInt(sorts.size()))).limit(count).toList();
+    }
+
+    private void assertSafeAndRarelyBlocked() {
+        assertEquals("", String.join("\n", faults.values()), outcomes::toString);
+        int blocked = outcomes.values().stream()
+            .mapToInt(count -> count).sum() - outcomes.get("reached") - outcomes.get("recovery");
+        assertTrue(blocked * 100 < outcomes.get("reached"), outcomes::toString);
+    }
+
+    private void judge(boolean dynamic, List<Sort> voters, List<Sort> others, boolean everyTarget) {
+        List<Set<Ability>> releases = List.of(States.OLDEST, States.NEWEST);
+        for (Set<Ability> release : everyTarget ? releases : List.of(releases.get(random.nextInt(2)))) {
+            Quorum state = States.of(dynamic, release, voters, others);
+            int sets = 1 << state.members().size();
+            for (Quorum quorum : Stream.of(state, States.leaderless(state)).distinct().toList()) {
+                IntStream chosen = everyTarget ? IntStream.range(1, sets) : IntStream.of(random.nextInt(1, sets));
+                Stream.concat(Stream.of(Target.shownBy(quorum)),
+                    chosen.mapToObj(bits -> States.target(quorum, bits, !release.isEmpty() && random.nextInt(4) == 0)))
+                    .forEach(target -> judge(quorum, target, () -> (dynamic ? "dynamic " : "static ") + voters + others));
+            }
+        }
+    }
+
+    private void judge(Quorum quorum, Target target, Supplier<String> name) {
+        Route route = RoutePlanner.plan(quorum, target);
+        outcomes.merge(route.obstacle().map(Enum::name).orElse(route.recovers() ? "recovery" : "reached"), 1, Integer::sum);
+        Judge.fault(quorum, route)
+            .ifPresent(fault -> faults.computeIfAbsent(fault.replaceAll("\\[.*", ""), any -> fault + ": " + name.get() + " "
+                + quorum.phase() + " " + quorum.abilities().size() + " to " + target + ": " + shown(route)));
+    }
+
+    private static String shown(Route route) {
+        return route.moves().stream().map(move -> move.kind() + "" + move.nodes() + (move.list().isEmpty() ? "" : move.list()))
+            .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSoundQuorumReachesEveryTarget(boolean dynamic) {
+        for (int size = 1; size <= 3; size++) {
+            judge(dynamic, SOUND.subList(0, size), List.of(Sort.BLANK, Sort.BLANK), true);
+        }
+        assertEquals(Map.of(), faults);
+        assertEquals(Set.of("reached"), outcomes.keySet());
+    }
+
+    /** Each of these has done harm on real Kafka, or was refused by it. Both the judge and the invariants have to object. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | FOLLOWING FOLLOWING DOWN      |             | VERIFY 12, REMOVE 2                  | LOSES_LEADER
+        true  | FOLLOWING FOLLOWING DOWN      |             | VERIFY 12, RESTART 2                 | LOSES_LEADER
+        true  | DOWN DOWN EMPTY_AND_DOWN      |             | START 23                             | FORGETFUL_MAJORITY
+        true  | UNSAVED FOLLOWING FOLLOWING   |             | START 1                              | DROPS_RECORDS
+        true  | TWIN FOLLOWING FOLLOWING      |             | RESTART 1                            | TWO_PROCESSES
+        true  | FOREIGN FOLLOWING FOLLOWING   |             | STOP 1, RECOVER 123                  | NEEDLESS_RECOVERY
+        true  | FOREIGN FOLLOWING FOLLOWING   |             | RESTART 1                            | TWO_MAJORITIES
+        true  | NEW_DISK FOLLOWING FOLLOWING  |             | VERIFY 23, ADD 1                     | KAFKA_REFUSES
+        true  | AUTO_JOIN FOLLOWING FOLLOWING |             | VERIFY 123, REMOVE 1                 | KAFKA_REFUSES
+        false | DOWN                          | BLANK BLANK | FORMAT 23, START 23                  | FORGETFUL_MAJORITY
+        false | FOLLOWING                     | BLANK BLANK | FORMAT 23, START 2, AWAIT 2, START 3 | TWO_MAJORITIES
+        false | EDITED FOLLOWING FOLLOWING    | BLANK       | START 1                              | KAFKA_REFUSES
+        """)
+    void aKnownMistakeIsCaught(boolean dynamic, String voters, String others, String steps, Obstacle expected) {
+        Quorum quorum = States.of(dynamic, States.OLDEST, sorts(voters), sorts(others));
+        Draft draft = new Draft(quorum, new Target(quorum.voters(), false));
+        List<Move> moves = new ArrayList<>();
+        for (String step : steps.split(", ")) {
+            List<Integer> nodes = step.split(" ")[1].chars().mapToObj(Character::getNumericValue).toList();
+            moves.add(new Move(Kind.valueOf(step.split(" ")[0]), nodes, List.of(), false, quorum));
+            draft.take(moves.get(moves.size() - 1).kind(), nodes);
+        }
+        assertEquals(Optional.of(expected), draft.route().obstacle());
+        assertEquals(moves.size() - 1, draft.route().moves().size());
+        assertEquals(Optional.empty(), Judge.fault(quorum, draft.route()));
+        assertTrue(Judge.fault(quorum, new Route(draft.target(), moves, Optional.of(expected))).isPresent());
+    }
+
+    private static List<Sort> sorts(String names) {
+        return Stream.ofNullable(names).flatMap(text -> Stream.of(text.split(" "))).map(Sort::valueOf).toList();
+    }
+}

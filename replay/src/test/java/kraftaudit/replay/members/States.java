@@ -1,0 +1,107 @@
+package kraftaudit.replay.members;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kraftaudit.replay.members.Member.Disk;
+import kraftaudit.replay.members.Member.Log;
+import kraftaudit.replay.members.Member.Process;
+import kraftaudit.replay.members.Member.Role;
+import kraftaudit.replay.members.Member.Trait;
+import kraftaudit.replay.members.Quorum.Ability;
+import kraftaudit.replay.members.Quorum.Phase;
+
+/** The states of a quorum. Voters have the ids from 1 on, and further controllers the next ones. */
+final class States {
+    static final Set<Ability> NEWEST = EnumSet.allOf(Ability.class);
+    static final Set<Ability> OLDEST = Set.of();
+
+    /** What a controller can be like. */
+    enum Sort {
+        FOLLOWING(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP),
+        DOWN(Process.DOWN, Disk.OWN, Log.BEHIND),
+        EMPTY(Process.RUNNING, Disk.OWN, Log.EMPTY),
+        BLANK(Process.DOWN, Disk.BLANK, Log.EMPTY),
+        FOREIGN(Process.RUNNING, Disk.FOREIGN, Log.EMPTY),
+        CLONE(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.CLONE),
+        // Only voters, from here on.
+        EMPTY_AND_DOWN(Process.DOWN, Disk.OWN, Log.EMPTY),
+        SILENT(Process.SILENT, Disk.OWN, Log.BEHIND),
+        UNSAVED(Process.DOWN, Disk.OWN, Log.UNSAVED),
+        NOT_COPIED(Process.UNKNOWN, Disk.NOT_COPIED, Log.BEHIND),
+        GONE(Process.SILENT, Disk.NOT_COPIED, Log.BEHIND),
+        TWIN(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.TWIN),
+        WRONG_SETTINGS(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.LOOPBACK),
+        // Only static.
+        ROLLED(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP),
+        EDITED(Process.DOWN, Disk.OWN, Log.BEHIND),
+        // Only dynamic.
+        NEW_DISK(Process.RUNNING, Disk.REPLACED, Log.CAUGHT_UP),
+        MOVED(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.NEW_PORT),
+        RENAMED(Process.DOWN, Disk.OWN, Log.BEHIND, Trait.NEW_HOST),
+        AUTO_JOIN(Process.RUNNING, Disk.OWN, Log.CAUGHT_UP, Trait.AUTO_JOIN);
+
+        private final Member model;
+
+        Sort(Process process, Disk disk, Log log, Trait... traits) {
+            model = new Member(0, Role.CONTROLLER, process, disk, log, List.of(), List.of(), Set.of(traits));
+        }
+
+        static List<Sort> ofOthers() {
+            return List.copyOf(EnumSet.range(FOLLOWING, CLONE));
+        }
+
+        static List<Sort> ofVoters(boolean dynamic) {
+            return List.copyOf(EnumSet.complementOf(dynamic ? EnumSet.of(ROLLED, EDITED) : EnumSet.range(NEW_DISK, AUTO_JOIN)));
+        }
+    }
+
+    private States() {
+    }
+
+    /** It has a leader if enough voters may be following. Further static controllers, and rolled voters, list everybody. */
+    static Quorum of(boolean dynamic, Set<Ability> release, List<Sort> voters, List<Sort> others) {
+        List<Sort> sorts = Stream.concat(voters.stream(), others.stream()).toList();
+        List<Integer> ids = IntStream.rangeClosed(1, voters.size()).boxed().toList();
+        List<Integer> all = IntStream.rangeClosed(1, sorts.size()).boxed().toList();
+        List<Member> members = new ArrayList<>();
+        for (int id : all) {
+            Sort sort = sorts.get(id - 1);
+            List<Integer> inForce = sort == Sort.ROLLED || id > voters.size() ? all : ids;
+            members.add(new Member(id, Role.CONTROLLER, sort.model.process(), sort.model.disk(), sort.model.log(),
+                dynamic || sort == Sort.BLANK ? List.of() : inForce, sort == Sort.EDITED ? all : inForce, sort.model.traits())
+                .with(Trait.REGISTERED));
+        }
+        List<Member> following = members.subList(0, voters.size()).stream()
+            .filter(voter -> voter.process() == Process.UNKNOWN || voter.log() == Log.CAUGHT_UP
+                && voter.disk() == Disk.OWN).toList();
+        Optional<Integer> leader = following.stream().filter(voter -> !voter.hasMoved()
+            && (dynamic || voter.inForce().equals(ids)))
+            .map(Member::id).findFirst();
+        Quorum quorum = new Quorum(dynamic, release, Phase.LED, ids, ids, leader, members);
+        return leader.isPresent() && 2 * following.size() > ids.size() ? quorum : leaderless(quorum);
+    }
+
+    static Quorum leaderless(Quorum quorum) {
+        return quorum.with(Phase.LEADERLESS).changing(quorum.ids(member -> member.log() == Log.CAUGHT_UP),
+            member -> member.with(Log.BEHIND));
+    }
+
+    /** All ways to choose some sorts, whatever their order. */
+    static List<List<Sort>> choices(List<Sort> sorts, int count) {
+        if (count == 0) {
+            return List.of(List.of());
+        }
+        return IntStream.range(0, sorts.size()).boxed().flatMap(i -> choices(sorts.subList(i, sorts.size()), count - 1).stream()
+            .map(rest -> Stream.concat(Stream.of(sorts.get(i)), rest.stream()).toList())).toList();
+    }
+
+    /** The target with the controllers whose bits are set. */
+    static Target target(Quorum quorum, int bits, boolean dynamic) {
+        return new Target(quorum.ids(member -> (bits >> member.id() - 1 & 1) == 1), dynamic && !quorum.isDynamic());
+    }
+}
